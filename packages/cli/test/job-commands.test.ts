@@ -212,6 +212,24 @@ it('imports into a chosen queue, and says what it skips', async () => {
   expect((await run('replay', '--include-finished')).out).toContain('Imported 1 job.\nSkipped 2 jobs that the store');
 });
 
+it('creates no queue with a space around its name, but shows and uses an existing one', async () => {
+  const directory = scratchDirectory();
+  const store = await openLogStore({ directory });
+  await store.enqueue([{ queue: 'old ', name: 'n', payload: '1' }]);
+  await store.close();
+  const input = '{"name":"n","payload":1}';
+  for (const words of [['pause'], ['enqueue'], ['import', '-', '--queue']]) {
+    const [command, ...before] = words;
+    const run = (queue: string) =>
+      holdfast([command, directory, ...before, queue, ...(command === 'enqueue' ? ['n', '1'] : []), '--new-queue'], {
+        input,
+      });
+    expect(await run('new ')).toMatchObject({ code: 2, err: expect.stringContaining('ends with white space') });
+    expect(await run('old ')).toMatchObject({ code: 0 });
+  }
+  expect((await holdfast(['stats', directory])).out).toContain('old\\u0020');
+});
+
 it('imports joined files with a byte order mark each, and says why it cannot import UTF-16 without one', async () => {
   const { directory } = await sampleLog();
   const file = join(scratchDirectory(), 'jobs.jsonl');

@@ -7,6 +7,7 @@ import { EXIT, type ExitCode } from '../exit-code.js';
 import { actionsOn, commandUser } from '../operator-actions.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
+import { visibleName } from '../terminal/visible-text.js';
 
 export interface ImportCommand extends StoreCommand<'import'> {
   /** `-` is standard input. */
@@ -58,7 +59,7 @@ export async function importFile(
   const isValid = report.status !== 'invalid';
   if (command.json) out.jsonLines(report);
   else if (isValid) for (const line of summaryLines(report)) out.line(line);
-  else for (const line of errorLines(report)) err.line(line);
+  else for (const line of errorLines(report, command)) err.line(line);
   return isValid ? EXIT.ok : EXIT.usage;
 }
 
@@ -68,19 +69,23 @@ function summaryLines(report: ImportReport): string[] {
   const reasons = (Object.keys(SKIP_TEXTS) as (keyof ImportSkips)[]).filter((reason) => report[reason] > 0);
   const skipped = isPreview ? 'Would skip' : 'Skipped';
   return [
-    `${isPreview ? 'Would import up to' : 'Imported'} ${counted(created, 'job')}.`,
+    `${isPreview ? 'Would import' : 'Imported'} ${counted(created, 'job')}.`,
     ...reasons.map((reason) => `${skipped} ${SKIP_TEXTS[reason](report[reason])}`),
     ...(report.warnings ?? []),
     ...queues.map(
-      ({ queue, jobs, isNew }) => `  ${queue}: ${countText(jobs)} in the file${isNew ? ' (new queue)' : ''}`,
+      ({ queue, jobs, isNew }) =>
+        `  ${visibleName(queue)}: ${countText(jobs)} in the file${isNew ? ' (new queue)' : ''}`,
     ),
   ];
 }
 
-function errorLines({ errors, errorCount }: ImportReport): string[] {
+function errorLines({ errors, errorCount, misspelledQueues }: ImportReport, command: ImportCommand): string[] {
   const shown = errorCount > errors.length ? ` The first ${errors.length} are shown.` : '';
   return [
     ...errors.map(({ line, message }) => `Line ${line}: ${message}`),
     `Nothing was imported: the file has ${counted(errorCount, 'invalid line')}.${shown}`,
+    ...(misspelledQueues && !command.newQueue
+      ? ['To create queues with names like existing ones, add --new-queue.']
+      : []),
   ];
 }

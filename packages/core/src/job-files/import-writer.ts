@@ -1,56 +1,32 @@
-import type { JobId, JobStore, NewJob } from '@holdfast/contract';
+import type { JobStore, NewJob } from '@holdfast/contract';
+import { readAhead } from '../runtime/read-ahead.js';
+import { DEDUPE_MS, isImportKeyHeld, RECEIPT_QUEUE } from './earlier-imports.js';
 import type { ValidLine } from './import-lines.js';
-import { jobDetails, matchingJobs } from './matching-jobs.js';
 
-/** For this long after its import, a repeated import skips a completed job even if retention has deleted it. */
-const DEDUPE_MS = 30 * 86_400_000;
 /** With the largest headers and a last payload of the largest size, a batch stays within the limit of one enqueue. */
 const BATCH_JOBS_MAX = 250;
 const BATCH_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Holds the import's key for a line that has a dedupe key of its own. The key outlasts the receipt. */
-const RECEIPT: NewJob = { queue: 'holdfast.import', name: 'receipt', payload: 'null' };
+/** The key of a receipt outlasts it. */
+const RECEIPT: NewJob = { queue: RECEIPT_QUEUE, name: 'receipt', payload: 'null' };
 
-/** Narrows the search for jobs that were imported before. */
-interface FileOutline {
-  readonly queues: readonly string[];
-  readonly payloadSizes: ReadonlySet<number>;
-}
-
-/** Whether an import has left a receipt for the line, or a copy that holds the line's key. */
-export async function wasImported(store: JobStore, { job, key, id, dedupe }: ValidLine): Promise<boolean> {
-  // The store itself rejects a copy whose key is held. Another export of the same id may have had a dedupe key.
-  const queues = dedupe ? [RECEIPT.queue, job.queue] : id === undefined ? [] : [RECEIPT.queue];
-  const holders = await Promise.all(queues.map((queue) => store.keyHolder(queue, key)));
-  return holders.some((holder) => holder !== undefined);
-}
-
-/** Enqueues checked lines in batches, and marks each so that a repeated import skips it. */
+/** Enqueues selected lines in batches, and marks each so that a repeated import skips it. */
 export class ImportWriter {
   readonly #store: JobStore;
-  readonly #releasedKeys: ReadonlySet<string>;
   readonly #nowMs: number;
-  readonly #counts = { created: 0, duplicates: 0 };
-  #batch: NewJob[] = [];
+  /** A line is skipped here only if someone has imported it or taken its key since it was selected. */
+  readonly #counts = { created: 0, duplicates: 0, keyConflicts: 0 };
+  #batch: ValidLine[] = [];
   #receipts: NewJob[] = [];
   #batchBytes = 0;
 
-  static async open(store: JobStore, file: FileOutline, nowMs: number): Promise<ImportWriter> {
-    return new ImportWriter(store, await releasedKeys(store, file), nowMs);
-  }
-
-  private constructor(store: JobStore, released: ReadonlySet<string>, nowMs: number) {
+  constructor(store: JobStore, nowMs: number) {
     this.#store = store;
-    this.#releasedKeys = released;
     this.#nowMs = nowMs;
   }
 
   async add(line: ValidLine): Promise<void> {
-    if (this.#releasedKeys.has(line.key)) {
-      this.#counts.duplicates++;
-      return;
-    }
-    this.#batch.push(newJob(line, this.#nowMs));
+    this.#batch.push(line);
     this.#batchBytes += Buffer.byteLength(line.job.payload);
     await (line.dedupe ? this.addReceipt(line) : this.#flushIfFull());
   }
@@ -61,7 +37,7 @@ export class ImportWriter {
     await this.#flushIfFull();
   }
 
-  async finish(): Promise<{ readonly created: number; readonly duplicates: number }> {
+  async finish(): Promise<Record<'created' | 'duplicates' | 'keyConflicts', number>> {
     if (this.#batch.length + this.#receipts.length > 0) await this.#flush();
     return this.#counts;
   }
@@ -72,14 +48,26 @@ export class ImportWriter {
   }
 
   async #flush(): Promise<void> {
-    const results = await this.#store.enqueue([...this.#batch, ...this.#receipts]);
-    for (const { outcome } of results.slice(0, this.#batch.length))
-      this.#counts[outcome === 'created' ? 'created' : 'duplicates']++;
+    const lines = await this.#withoutImported(this.#batch);
+    const results = await this.#store.enqueue([...lines.map((line) => newJob(line, this.#nowMs)), ...this.#receipts]);
+    for (const [index, { dedupe }] of lines.entries()) {
+      const skip = dedupe ? 'keyConflicts' : 'duplicates';
+      this.#counts[results[index]!.outcome === 'created' ? 'created' : skip]++;
+    }
     if (this.#receipts.length > 0)
-      await this.#store.remove({ all: { queue: RECEIPT.queue, state: 'ready' } }, { actor: RECEIPT.queue });
+      await this.#store.remove({ all: { queue: RECEIPT_QUEUE, state: 'ready' } }, { actor: RECEIPT_QUEUE });
     this.#receipts = [];
     this.#batch = [];
     this.#batchBytes = 0;
+  }
+
+  /** The store rejects a second copy by the import's key, which a line with a dedupe key of its own does not carry. */
+  async #withoutImported(lines: readonly ValidLine[]): Promise<ValidLine[]> {
+    const unlessImported = async (line: ValidLine) =>
+      line.dedupe && (await isImportKeyHeld(this.#store, line)) ? [] : [line];
+    const kept = (await Array.fromAsync(readAhead(lines, unlessImported))).flat();
+    this.#counts.duplicates += lines.length - kept.length;
+    return kept;
   }
 }
 
@@ -90,23 +78,4 @@ function newJob({ job: { runAtMs, ...job }, key, dedupe }: ValidLine, nowMs: num
     ...(runAtMs !== undefined && runAtMs > nowMs && { runAtMs }),
     dedupe: dedupe ?? { key, forMs: DEDUPE_MS },
   };
-}
-
-/**
- * A job releases its dedupe key when it dies or is cancelled, and does not take it back when it is retried. The store
- * would accept such a job a second time, so its key is looked up here.
- */
-async function releasedKeys(store: JobStore, { queues, payloadSizes }: FileOutline): Promise<Set<string>> {
-  const ids: JobId[] = [];
-  for (const queue of queues) {
-    for await (const row of matchingJobs(store, { queue })) {
-      const mayHaveReleased = row.state === 'dead' || row.state === 'cancelled' || row.runAtMs > row.enqueuedAtMs;
-      if (mayHaveReleased && payloadSizes.has(row.payloadBytes)) ids.push(row.id);
-    }
-  }
-  const keys = new Set<string>();
-  for await (const job of jobDetails(store, ids)) {
-    if (job.dedupeKey !== undefined) keys.add(job.dedupeKey);
-  }
-  return keys;
 }

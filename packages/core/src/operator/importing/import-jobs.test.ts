@@ -11,9 +11,10 @@ import { Queue } from '../../producer/queue.js';
 import { Limits } from '../../queue-settings/limits/limits.js';
 import { declareRules, publishRules } from '../../queue-settings/rules/rule-table.js';
 import { exportJobs } from '../export-jobs.js';
-import { importJobs } from './import-jobs.js';
+import { importJobs, prepareImport } from './import-jobs.js';
 
 const NOW_MS = Date.parse('2027-01-01T00:00:00Z');
+const DAY_MS = 86_400_000;
 const BY = { actor: 'test' };
 const ERROR = { class: 'Error', message: 'no' };
 
@@ -22,11 +23,13 @@ async function exported(store, options = {}) {
   return lines.map((line) => JSON.parse(line));
 }
 
-function setUp() {
-  const store = memoryStore({ clock: new VirtualClock({ wallMs: NOW_MS }), random: new SeededRandom(++setUp.stores) });
+function setUp(storeOptions = {}) {
+  const clock = new VirtualClock({ wallMs: NOW_MS });
+  const store = memoryStore({ clock, random: new SeededRandom(++setUp.stores), ...storeOptions });
   onTestFinished(() => store.close());
   const claim = (queue = 'q') => store.claim({ queues: [queue], limit: 1000, leaseMs: 60_000, worker: 'w' });
   return {
+    clock,
     store,
     claim,
     queue: new Queue('q', { store }),
@@ -53,6 +56,78 @@ setUp.stores = 0;
 
 const order = (store, groups = {}, queue = 'q') =>
   new Limits(store).declare({ queues: { [queue]: { groups: { ordered: true, ...groups } } } });
+
+describe('a preview', () => {
+  const numbered = (length) => Array.from({ length }, (_, payload) => ({ payload }));
+
+  it('counts neither the copies that hold their key nor those that have released it', async () => {
+    const { store, load, claim } = setUp();
+    await load(numbered(20));
+    const [completed, ...others] = await claim();
+    await store.ack([completed]);
+    await store.cancel({ ids: [others[0].id] }, BY);
+    // biome-ignore lint/suspicious/noThenProperty: a field of the contract, never awaited
+    await store.fail([{ ...others[1], error: ERROR, then: 'dead' }]);
+    const preview = await load(numbered(25), { preview: true });
+    expect(preview).toMatchObject({ created: 5, duplicates: 20 });
+    expect(await load(numbered(25))).toEqual({ ...preview, status: 'imported' });
+  });
+
+  it('finds a completed copy that is retained for longer than its key', async () => {
+    const { clock, load, drain } = setUp({ retention: { completed: { ageMs: 90 * DAY_MS } } });
+    await load(numbered(1));
+    await drain();
+    await clock.advance(31 * DAY_MS);
+    expect(await load(numbered(1), { preview: true, nowMs: clock.now() })).toMatchObject({ duplicates: 1 });
+  });
+
+  it('agrees with the import about a line that repeats one with a conflict in an earlier batch', async () => {
+    const { queue, load } = setUp();
+    await queue.enqueue('x', 'holder', { dedupe: { key: 'k' } });
+    const lines = [{ id: 'a', payload: 1, dedupe: { key: 'k' } }, ...numbered(300), { id: 'a', payload: 1 }];
+    const preview = await load(lines, { preview: true });
+    expect(preview).toMatchObject({ created: 300, keyConflicts: 1, duplicates: 1 });
+    expect(await load(lines)).toEqual({ ...preview, status: 'imported' });
+  });
+});
+
+describe('a change after the check', () => {
+  const fileOf = (lines) => [
+    Buffer.from(lines.map((line) => JSON.stringify({ queue: 'q', name: 'x', ...line })).join('\n')),
+  ];
+  const OPTIONS = { nowMs: NOW_MS, preview: false };
+
+  it('to the store adds no second copy', async () => {
+    const { store, queue, load, drain } = setUp();
+    const lines = [{ payload: 1 }, { payload: 2, dedupe: { key: 'a' } }, { payload: 3, dedupe: { key: 'b' } }];
+    const { write } = await prepareImport(store, () => fileOf(lines), OPTIONS);
+    await load(lines.slice(0, 2));
+    await drain();
+    await queue.enqueue('x', 'holder', { dedupe: { key: 'b' } });
+    expect(await write()).toMatchObject({ created: 0, duplicates: 2, keyConflicts: 1 });
+  });
+
+  it.each([[[{ payload: 1 }, { payload: 'unchecked' }]], [[{ payload: 1 }]]])(
+    'to the file is reported',
+    async (changed) => {
+      const files = [[{ payload: 1 }, { payload: 2 }], changed];
+      await expect(importJobs(setUp().store, () => fileOf(files.shift()), OPTIONS)).rejects.toThrow('Line 2 changed');
+    },
+  );
+});
+
+describe('the queue of a line', () => {
+  it('is judged like the queue of any action', async () => {
+    const { store, load } = setUp();
+    await store.enqueue(['mail', 'old '].map((queue) => ({ queue, name: 'x', payload: '0' })));
+    declareRules(store, 'Mail', {});
+    const lines = ['old ', 'Mail', 'mails', 'new '].map((queue) => ({ queue, payload: 1 }));
+    expect(await load(lines)).toMatchObject({ misspelledQueues: ['mails'], errors: [{ line: 3 }, { line: 4 }] });
+    expect((await load(lines, { allowSimilarQueues: true })).errors).toEqual([
+      { line: 4, message: 'The queue name "new " starts or ends with white space. Remove it.' },
+    ]);
+  });
+});
 
 describe('completed and cancelled jobs', () => {
   it('run again only by option, and then once', async () => {

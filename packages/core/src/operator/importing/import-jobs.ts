@@ -5,17 +5,17 @@ import {
   InvalidJobError,
   type JobStore,
   type NewJob,
+  type QueueNameVerdict,
 } from '@holdfast/contract';
-import { checkNewJobs, didYouMean, optionsOf, readOptions, STORE_LIMITS } from '@holdfast/contract/internal';
-import { nearMiss } from '@holdfast/contract/internal/filter';
-import { type ImportSource, importLines } from '../../job-files/import-lines.js';
+import { checkNewJobs, optionsOf, readOptions, STORE_LIMITS } from '@holdfast/contract/internal';
+import { type ImportSource, type InvalidLine, importLines, type ValidLine } from '../../job-files/import-lines.js';
 import { ImportWriter } from '../../job-files/import-writer.js';
 import type { QueueRules } from '../../queue-settings/rules/queue-rules.js';
 import { ruleReader } from '../../queue-settings/rules/rule-table.js';
-import { checkQueueName } from '../checks/queue-names.js';
+import { checkQueueName, judgeQueueName } from '../checks/queue-names.js';
 import { ImportWarnings } from './import-warnings.js';
 import { fitToCodec } from './line-payload.js';
-import { LineSelector, type SelectedLine } from './line-selector.js';
+import { type CheckedLine, isFinished, LineSelector, type SelectedLine } from './line-selector.js';
 
 const ERRORS_MAX = 100;
 
@@ -32,6 +32,15 @@ export interface ImportOptions {
   readonly includeFinished?: boolean;
   /** An additional check, such as the queue's schema. A `HoldfastError` that it throws is reported for that line. */
   readonly validate?: (job: NewJob) => Promise<void>;
+  /** Stops the check, but not the writing. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The result of checking a file. A preview returns its report, and an import makes its writes. */
+interface ImportPlan {
+  readonly report: ImportReport;
+  /** By line number. The payloads are read again, because a file may not fit into memory. */
+  readonly writes: Map<number, Pick<SelectedLine, 'key' | 'dedupe' | 'skipped'>>;
 }
 
 /**
@@ -47,6 +56,7 @@ export async function importJobs(store: JobStore, source: ImportSource, given: I
     queue: 'other',
     includeFinished: 'flag',
     validate: 'other',
+    signal: 'other',
   });
   const { report, write } = await prepareImport(store, source, options);
   return write === undefined ? report : write();
@@ -60,95 +70,112 @@ export async function prepareImport(
 ): Promise<{ report: ImportReport; write?: () => Promise<ImportReport> }> {
   const { queue, allowSimilarQueues: allowNewQueue } = options;
   if (queue !== undefined) await checkQueueName(store, { queue, allowNewQueue });
-  const payloadSizes = new Set<number>();
-  const report = await checkFile(store, source, options, payloadSizes);
+  const plan = await planImport(store, source, options);
+  const { report } = plan;
   if (report.status === 'invalid' || options.preview) return { report };
-  return { report, write: () => writeJobs(store, source, options, report, payloadSizes) };
+  return { report, write: () => writeJobs(store, source, options, plan) };
+}
+
+async function planImport(store: JobStore, source: ImportSource, options: ImportOptions): Promise<ImportPlan> {
+  const known = (await store.queues()).map(({ name }) => name);
+  const counts = { jobs: 0, created: 0, errorCount: 0 };
+  const errors: { line: number; message: string }[] = [];
+  const queues = new Map<string, number>();
+  const verdicts = new Map<string, QueueNameVerdict>();
+  const writes: ImportPlan['writes'] = new Map();
+  const warnings = new ImportWarnings(known);
+  const selector = new LineSelector(store, options);
+  const judge = async (queue: string): Promise<QueueNameVerdict> =>
+    verdicts.get(queue) ?? verdicts.getOrInsert(queue, await judgeQueueName(store, queue, known));
+  for await (const line of selector.select(checkedLines(store, source, options, judge))) {
+    if ('problem' in line) {
+      if (counts.errorCount++ < ERRORS_MAX) errors.push({ line: line.line, message: line.problem });
+      continue;
+    }
+    const { job, key, dedupe, skipped } = line;
+    warnings.check(line);
+    counts.jobs++;
+    if (skipped === undefined) counts.created++;
+    if (skipped === undefined || skipped === 'keyConflicts') writes.set(line.line, { key, dedupe, skipped });
+    queues.set(job.queue, (queues.get(job.queue) ?? 0) + 1);
+  }
+  const misspelledQueues = [...verdicts].filter(([, { kind }]) => kind === 'misspelled').map(([queue]) => queue);
+  const report: ImportReport = {
+    ...(errors.length === 0 ? { status: 'preview', ...counts } : { status: 'invalid', ...counts, created: 0 }),
+    ...selector.skips,
+    queues: [...queues].map(([queue, jobs]) => ({ queue, jobs, isNew: !known.includes(queue) })),
+    errors,
+    ...(misspelledQueues.length > 0 && { misspelledQueues }),
+    ...(warnings.list.length > 0 && { warnings: warnings.list }),
+  };
+  return { report, writes };
 }
 
 async function writeJobs(
   store: JobStore,
   source: ImportSource,
-  options: ImportOptions,
-  checked: ImportReport,
-  payloadSizes: Set<number>,
+  { queue, nowMs }: ImportOptions,
+  { report, writes }: ImportPlan,
 ): Promise<ImportReport> {
-  const queues = checked.queues.filter(({ isNew }) => !isNew).map(({ queue }) => queue);
-  const writer = await ImportWriter.open(store, { queues, payloadSizes }, options.nowMs);
-  const selector = new LineSelector(store, options);
+  const writer = new ImportWriter(store, nowMs);
   const rulesOf = ruleReader(store);
-  for await (const line of selector.select(importLines(source, options.queue))) {
-    if ('problem' in line)
-      throw new InvalidArgumentError('line', `Line ${line.line} changed while the file was being imported.`);
-    if (line.skipped === 'keyConflicts') await writer.addReceipt(line);
-    if (line.skipped !== undefined) continue;
-    await writer.add({ ...line, job: await storedJob(line, await rulesOf(line.job.queue), options.nowMs) });
+  for await (const line of importLines(source, queue)) {
+    const planned = writes.get(line.line);
+    if (planned === undefined) continue;
+    if ('problem' in line || line.key !== planned.key) break;
+    writes.delete(line.line);
+    if (planned.skipped !== undefined) await writer.addReceipt(line);
+    else await writer.add({ ...line, ...planned, job: await storedJob(line, await rulesOf(line.job.queue), nowMs) });
   }
-  const { created, duplicates } = await writer.finish();
-  const { skips } = selector;
-  return { ...checked, ...skips, status: 'imported', created, duplicates: skips.duplicates + duplicates };
+  const [changed] = writes.keys();
+  if (changed !== undefined) {
+    const advice = 'Earlier lines may have been imported. Import the file again to add the rest.';
+    throw new InvalidArgumentError('line', `Line ${changed} changed while the file was being imported. ${advice}`);
+  }
+  const written = await writer.finish();
+  return {
+    ...report,
+    status: 'imported',
+    created: written.created,
+    duplicates: report.duplicates + written.duplicates,
+    keyConflicts: report.keyConflicts + written.keyConflicts,
+  };
 }
 
-/** @param payloadSizes receives the sizes that the payload of an earlier copy can have */
-async function checkFile(
+/** Checks each line against the name and the rules of the queue that receives it. */
+async function* checkedLines(
   store: JobStore,
   source: ImportSource,
   options: ImportOptions,
-  payloadSizes: Set<number>,
-): Promise<ImportReport> {
-  const known = (await store.queues()).map(({ name }) => name);
-  const counts = { jobs: 0, created: 0, errorCount: 0 };
-  const errors: { line: number; message: string }[] = [];
-  const reject = (line: number, message: string): void => {
-    if (counts.errorCount++ < ERRORS_MAX) errors.push({ line, message });
-  };
-  const queues = new Map<string, number>();
-  const warnings = new ImportWarnings(known);
-  const selector = new LineSelector(store, options);
+  judge: (queue: string) => Promise<QueueNameVerdict>,
+): AsyncGenerator<CheckedLine | InvalidLine> {
   const rulesOf = ruleReader(store);
-  for await (const line of selector.select(importLines(source, options.queue))) {
+  for await (const line of importLines(source, options.queue)) {
+    options.signal?.throwIfAborted();
     if ('problem' in line) {
-      reject(line.line, line.problem);
+      yield line;
       continue;
     }
-    const { queue, payload } = line.job;
-    const similarTo = queues.has(queue) || options.queue !== undefined ? [] : known;
-    const checked = await storedJobOrProblem(line, await rulesOf(queue), similarTo, options);
-    if (typeof checked === 'string') {
-      reject(line.line, checked);
-      continue;
-    }
-    payloadSizes.add(Buffer.byteLength(checked.payload)).add(Buffer.byteLength(payload));
-    warnings.check(line);
-    counts.jobs++;
-    if (line.skipped === undefined) counts.created++;
-    queues.set(queue, (queues.get(queue) ?? 0) + 1);
+    const verdict = await judge(line.job.queue);
+    const isRejected = verdict.kind === 'invalid' || (verdict.kind === 'misspelled' && !options.allowSimilarQueues);
+    const stored = isRejected ? verdict.detail : await storedJobOrProblem(line, await rulesOf(line.job.queue), options);
+    if (typeof stored === 'string') yield { line: line.line, problem: stored };
+    else yield { ...line, storedBytes: Buffer.byteLength(stored.payload) };
   }
-  return {
-    ...(errors.length === 0 ? { status: 'preview', ...counts } : { status: 'invalid', ...counts, created: 0 }),
-    ...selector.skips,
-    queues: [...queues].map(([queue, jobs]) => ({ queue, jobs, isNew: !known.includes(queue) })),
-    errors,
-    ...(warnings.list.length > 0 && { warnings: warnings.list }),
-  };
 }
 
 async function storedJobOrProblem(
-  line: SelectedLine,
+  line: ValidLine,
   rules: QueueRules,
-  queues: readonly string[],
   options: ImportOptions,
 ): Promise<NewJob | string> {
-  const { job } = line;
-  const similar = options.allowSimilarQueues ? undefined : nearMiss(job.queue, queues);
-  if (similar !== undefined) return `Unknown queue ${JSON.stringify(job.queue)}. ${didYouMean(job.queue, similar)}`;
   // The history of a queue may predate its schema and its codec.
-  if (line.skipped === 'finished') return job;
+  if (isFinished(line) && !options.includeFinished) return line.job;
   try {
     const stored = await storedJob(line, rules, options.nowMs);
     checkNewJobs([stored]);
     rules.checkReadable(stored.payload);
-    await options.validate?.(job);
+    await options.validate?.(line.job);
     return stored;
   } catch (error) {
     if (error instanceof InvalidJobError) return `${error.field} ${error.problem}.`;
@@ -158,7 +185,7 @@ async function storedJobOrProblem(
 }
 
 /** Applies the queue's rules to a line. A copy's expiry counts from its enqueue, so it gets the time left. */
-function storedJob(line: SelectedLine, rules: QueueRules, nowMs: number): Promise<NewJob> {
+function storedJob(line: ValidLine, rules: QueueRules, nowMs: number): Promise<NewJob> {
   const { expiresAtMs, retryUntilMs } = line;
   const { job, form } = fitToCodec(line, rules);
   const timeLeft = (atMs: number | undefined): number | undefined =>

@@ -1,11 +1,16 @@
 import type { ImportSkips, JobStore } from '@holdfast/contract';
 import { hasSameContent } from '../../job-files/content-hash.js';
+import { isImportKeyHeld, ReleasedKeys } from '../../job-files/earlier-imports.js';
 import type { InvalidLine, ValidLine } from '../../job-files/import-lines.js';
-import { wasImported } from '../../job-files/import-writer.js';
 import { readAhead } from '../../runtime/read-ahead.js';
 import { type OrderReader, orderReader } from './group-order.js';
 
 type SkipReason = keyof ImportSkips;
+
+export interface CheckedLine extends ValidLine {
+  /** The size of the payload once the queue's codec has encoded it. */
+  readonly storedBytes: number;
+}
 
 export interface SelectedLine extends ValidLine {
   /** Absent if the line is to be imported. */
@@ -17,6 +22,7 @@ export interface SelectedLine extends ValidLine {
 interface SelectorOptions {
   readonly nowMs: number;
   readonly includeFinished?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
 interface KnownLine extends ValidLine {
@@ -26,7 +32,7 @@ interface KnownLine extends ValidLine {
   readonly isKeyHeld: boolean;
 }
 
-/** Decides which lines of a file are imported. Use a new one for each pass over the file. */
+/** Decides which lines of one file are imported, without writing. */
 export class LineSelector {
   readonly skips: Record<SkipReason, number> = {
     duplicates: 0,
@@ -40,7 +46,8 @@ export class LineSelector {
   readonly #store: JobStore;
   readonly #options: SelectorOptions;
   readonly #isOrdered: OrderReader;
-  /** The keys of the selected lines that have an id, which overlapping exports repeat. */
+  readonly #released: ReleasedKeys;
+  /** The keys of the lines that get a copy or a receipt and have an id, which overlapping exports repeat. */
   readonly #selected = new Set<string>();
   /** The dedupe keys of the selected lines, with their queues. */
   readonly #takenKeys = new Set<string>();
@@ -53,19 +60,23 @@ export class LineSelector {
     this.#store = store;
     this.#options = options;
     this.#isOrdered = orderReader(store);
+    this.#released = new ReleasedKeys(store, options.nowMs, options.signal);
   }
 
-  async *select(lines: AsyncIterable<ValidLine | InvalidLine>): AsyncGenerator<SelectedLine | InvalidLine> {
+  async *select(lines: AsyncIterable<CheckedLine | InvalidLine>): AsyncGenerator<SelectedLine | InvalidLine> {
     for await (const line of readAhead(lines, async (read) => ('problem' in read ? read : this.#lookUp(read)))) {
       yield 'problem' in line ? line : this.#decide(line);
     }
   }
 
-  async #lookUp(line: ValidLine): Promise<KnownLine> {
+  async #lookUp(line: CheckedLine): Promise<KnownLine> {
     const { job, id, dedupe } = line;
     const original = id === undefined ? undefined : await this.#store.job(id);
     const isInStore =
-      (original !== undefined && hasSameContent(original, job)) || (await wasImported(this.#store, line));
+      (original !== undefined && hasSameContent(original, job)) ||
+      (await isImportKeyHeld(this.#store, line)) ||
+      // The queue may have got its codec after an earlier import.
+      (await this.#released.has(line, [line.storedBytes, Buffer.byteLength(job.payload)]));
     const holder = dedupe && !isInStore ? await this.#store.keyHolder(job.queue, dedupe.key) : undefined;
     // A line that differs from its original corrects it, and must not be taken for its duplicate.
     const isCorrection = holder !== undefined && holder === id;
@@ -80,8 +91,8 @@ export class LineSelector {
 
   #decide(line: KnownLine): SelectedLine {
     const skipped = this.#skipReason(line);
+    if (line.id !== undefined && (skipped === undefined || skipped === 'keyConflicts')) this.#selected.add(line.key);
     if (skipped === undefined) {
-      if (line.id !== undefined) this.#selected.add(line.key);
       if (line.dedupe) this.#takenKeys.add(dedupeKeyOf(line));
       const mayOvertake = line.isOrdered === undefined ? this.#doubtfulGroups.get(groupOf(line)) : undefined;
       return { ...line, skipped, ...(mayOvertake !== undefined && { mayOvertake }) };
@@ -107,7 +118,7 @@ export class LineSelector {
 }
 
 /** A dead job is not finished, because it can be retried. */
-function isFinished({ state }: ValidLine): boolean {
+export function isFinished({ state }: ValidLine): boolean {
   return state === 'completed' || state === 'cancelled';
 }
 

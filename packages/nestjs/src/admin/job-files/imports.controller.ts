@@ -12,6 +12,7 @@ import { IMPORT_QUERY } from './job-file-schemas.js';
 import { readUpload } from './uploaded-file.js';
 
 const DISABLED = 'Importing is disabled. Set allowEnqueue: true in HoldfastAdminModule. Nothing was changed.';
+const NEW_QUEUE_HINT = 'To create a queue with a name like an existing one, add newQueue=true to the API request.';
 
 /** Previews and imports a JSON Lines file. Each job is validated by the schema of its queue. */
 @ApiController('import')
@@ -29,13 +30,15 @@ export class ImportsController extends OperatorController {
       includeFinished: includeFinished === 'true',
     };
     const by = this.sender(request, reason);
-    const report = await this.operator.actions.enqueue
-      .import(() => withPauses(chunks), options, by)
-      .catch(withOverride);
+    const run = (signal?: AbortSignal) =>
+      this.operator.actions.enqueue.import(() => withPauses(chunks), { ...options, signal }, by).catch(withOverride);
+    if (options.preview) return this.replyUnlessLeft<ImportResponse>(response, run);
+    const report = await run();
     const [error] = report.errors;
-    if (error !== undefined && !options.preview) {
+    if (error !== undefined) {
+      const hint = report.misspelledQueues && !options.allowSimilarQueues ? ` ${NEW_QUEUE_HINT}` : '';
       const detail = `Line ${error.line}: ${error.message} Nothing was imported. Use preview=true to list all errors.`;
-      throw new ApiError(400, 'INVALID_REQUEST', detail, 'body');
+      throw new ApiError(400, 'INVALID_REQUEST', detail + hint, 'body');
     }
     this.reply.json<ImportResponse>(response, report);
   }
@@ -44,8 +47,7 @@ export class ImportsController extends OperatorController {
 /** The usual hint names a field of a JSON body, but this route's body is the file. */
 function withOverride(error: unknown): never {
   if (!(error instanceof MisspelledQueueError)) throw error;
-  const hint = 'If it is a new queue, add newQueue=true to the API request. Nothing was changed.';
-  throw new ApiError(400, 'INVALID_REQUEST', `${error.message} ${hint}`, 'queue');
+  throw new ApiError(400, 'INVALID_REQUEST', `${error.message} ${NEW_QUEUE_HINT} Nothing was changed.`, 'queue');
 }
 
 /** Lets the application handle other events between the chunks of a large file. */

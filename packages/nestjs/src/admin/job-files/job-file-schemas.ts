@@ -11,7 +11,10 @@ export const EXPORT_QUERY = FILTER_QUERY.safeExtend({
 });
 
 export const IMPORT_QUERY = z.strictObject({
-  preview: optional(flag, 'Only validates the file, and lists its errors. Default: `false`.'),
+  preview: optional(
+    flag,
+    'Only counts what the import would enqueue and skip, and lists the invalid lines. Default: `false`.',
+  ),
   newQueue: optional(
     flag,
     'Accepts a new queue whose name looks like a misspelling of an existing one. Default: `false`.',

@@ -18,7 +18,10 @@ export function jobFiles(cluster: Cluster): Feature {
     for await (const line of await exportJobs(cluster.store, { queue }, { format: 'jsonl' }))
       file.push(Buffer.from(line));
     const options = { nowMs, preview: false, includeFinished: true };
-    const { behindSkipped } = await importJobs(target, () => file, options);
+    const preview = await importJobs(target, () => file, { ...options, preview: true });
+    const report = await importJobs(target, () => file, options);
+    assert.deepEqual(report, { ...preview, status: 'imported' }, 'An import differed from its preview.');
+    const { behindSkipped } = report;
     assert.equal((await importJobs(target, () => file, options)).created, 0, 'A repeated import added jobs.');
     const runnable = new Map<unknown, JobDetail>();
     for await (const { id, suspended } of matchingJobs(target, {})) {
