@@ -55,6 +55,9 @@ test('an admin with a login in the address exports a filter, edits the file and 
   await expect(dialog.getByRole('region', { name: 'Invalid lines' })).toContainText(/Line 2.*Did you mean "mail"/);
   await expect(confirm).toBeDisabled();
   await expectAccessible(page, 'the import dialog');
+  await dialog.getByLabel('Create the queue Mail').check();
+  await expect(dialog).toContainText('1 job in the file (new queue)');
+  await expect(confirm).toBeEnabled();
 
   await choose(`${exported}${exported.replace('ada', 'grace')}`);
   await expect(dialog).toContainText('1 job will be enqueued');

@@ -56,7 +56,10 @@ appTest(
     const panel = page.getByRole('complementary', { name: 'Job' });
     await panel.getByRole('button', { name: 'More', exact: true }).click();
     await panel.getByRole('button', { name: 'Move', exact: true }).click();
-    await dialog.getByRole('combobox', { name: 'Destination queue' }).fill('mail');
+    await dialog.getByRole('combobox', { name: 'Destination queue' }).fill('mails');
+    await expect(dialog).toContainText('Did you mean "mail"?');
+    await expect(dialog).not.toContainText('will be created');
+    await dialog.getByRole('button', { name: 'Use mail' }).click();
     await dialog.getByRole('button', { name: 'Move', exact: true }).click();
     await expect(page.getByText('1 job moved to another queue')).toBeVisible();
     const queues = new Map((await app.store.queues()).map(({ name, counts }) => [name, counts]));

@@ -29,6 +29,7 @@ export interface JobActionVariables {
   readonly priority?: number;
   /** The destination queue of a transfer. */
   readonly queue?: string;
+  readonly allowNewQueue?: boolean;
 }
 
 /** Applies an action to one job, then refetches the job lists and counts. */

@@ -2,8 +2,8 @@ import type {
   BulkOperationBody,
   BulkOperationResponse,
   BulkOperationsResponse,
+  BulkPlanBody,
   BulkPlanResponse,
-  BulkTarget,
 } from '@holdfast/contract';
 import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
 import { FAST_REFRESH_MS, OPERATION_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
@@ -12,7 +12,7 @@ import { getJson, postJson } from './http.js';
 import { isNotFound } from './problem.js';
 
 /** Counts the jobs that a bulk action would affect. Fetched once per dialog, so the user confirms the plan they saw. */
-export function planQuery(target: BulkTarget, dialogId: number) {
+export function planQuery(target: BulkPlanBody, dialogId: number) {
   return queryOptions({
     queryKey: ['plan', target, dialogId],
     queryFn: ({ signal }) => postJson<BulkPlanResponse>(['bulk', 'plans'], target, signal),

@@ -37,9 +37,10 @@ export function postJobFile<Data extends ServerTime>(
   segments: readonly string[],
   parameters: QueryParameters,
   body: ArrayBuffer,
+  signal?: AbortSignal,
 ): Promise<Data> {
   const headers = { 'Content-Type': 'application/vnd.holdfast.jsonl', 'X-Holdfast-Request': '1' };
-  return request<Data>(apiUrl(segments, parameters), { method: 'POST', headers, body }, ACTION_TIMEOUT_MS);
+  return request<Data>(apiUrl(segments, parameters), { method: 'POST', headers, body }, ACTION_TIMEOUT_MS, signal);
 }
 
 async function request<Data extends ServerTime>(

@@ -1,5 +1,5 @@
 import type { ImportResponse } from '@holdfast/contract';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { queryOptions, skipToken, useMutation, useQueryClient } from '@tanstack/react-query';
 import { invalidateAfterAction } from './actions.js';
 import { postJobFile } from './http.js';
 
@@ -9,6 +9,8 @@ export const IMPORT_BYTES_MAX = 32 * 1024 * 1024;
 export interface ImportChoices {
   /** Empty for the queue of each line. */
   readonly queue: string;
+  /** Accepts new queues whose names resemble existing ones. */
+  readonly newQueue: boolean;
   readonly includeFinished: boolean;
 }
 
@@ -17,16 +19,26 @@ interface ImportRequest extends ImportChoices {
   readonly reason: string;
 }
 
-/** Returns the bytes too, so that the import sends what was previewed even if the file has changed since. */
-export function useImportPreview() {
-  return useMutation({
-    mutationFn: async ({ file, ...choices }: ImportChoices & { readonly file: File }) => {
-      const bytes = await file.arrayBuffer();
-      return {
-        bytes,
-        report: await postJobFile<ImportResponse>(['import'], { ...parametersOf(choices), preview: 'true' }, bytes),
-      };
-    },
+/**
+ * Returns the bytes too, so that the import sends what was previewed even if the file has changed since.
+ * @param fileId Differs for each choice of a file.
+ */
+export function importPreviewQuery(file: File | undefined, fileId: number, choices: ImportChoices) {
+  return queryOptions({
+    queryKey: ['plan', 'import', fileId, choices],
+    queryFn:
+      file === undefined
+        ? skipToken
+        : async ({ signal }) => {
+            const bytes = await file.arrayBuffer();
+            const parameters = { ...parametersOf(choices), preview: 'true' };
+            return { bytes, report: await postJobFile<ImportResponse>(['import'], parameters, bytes, signal) };
+          },
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+    retry: false,
+    refetchOnWindowFocus: false,
+    refetchOnReconnect: false,
   });
 }
 
@@ -39,6 +51,6 @@ export function useImport() {
   });
 }
 
-function parametersOf({ queue, includeFinished }: ImportChoices) {
-  return { queue, includeFinished: String(includeFinished) };
+function parametersOf({ queue, newQueue, includeFinished }: ImportChoices) {
+  return { queue, newQueue: String(newQueue), includeFinished: String(includeFinished) };
 }

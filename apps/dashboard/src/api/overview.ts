@@ -1,4 +1,10 @@
-import type { JobState, OverviewResponse, QueueNamesResponse, QueueSummary } from '@holdfast/contract';
+import type {
+  JobState,
+  OverviewResponse,
+  QueueNamesResponse,
+  QueueSummary,
+  QueueVerdictResponse,
+} from '@holdfast/contract';
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { FAST_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS, useRefresh } from '../live/refresh.js';
 import { getJson } from './http.js';
@@ -32,6 +38,16 @@ export function queueNamesQuery(refresh: RefreshOptions) {
 
 export function useQueueNames(): string[] {
   return useQuery(queueNamesQuery(useRefresh(SLOW_REFRESH_MS))).data?.queues.map(({ name }) => name) ?? [];
+}
+
+/** How actions would treat a queue name. It is never cached, because anyone may create the queue. */
+export function queueVerdictQuery(queue: string) {
+  return queryOptions({
+    queryKey: ['queueVerdict', queue],
+    queryFn: ({ signal }) => getJson<QueueVerdictResponse>(['queues', 'verdict'], { queue }, signal),
+    gcTime: 0,
+    retry: false,
+  });
 }
 
 /** The store counts retrying jobs as scheduled. The others among those are `upcoming`. */

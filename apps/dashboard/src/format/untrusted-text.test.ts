@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { visibleParts, visibleText } from './untrusted-text.js';
+import { visibleName, visibleParts, visibleText } from './untrusted-text.js';
 
 describe('visibleText', () => {
   it.each([
@@ -14,6 +14,10 @@ describe('visibleText', () => {
   ])('%s', (_what, text, shown) => {
     expect(visibleText(text)).toBe(shown);
   });
+});
+
+it('escapes the white space around a name', () => {
+  expect([' a b', 'a b\u00a0', 'a\n'].map(visibleName)).toEqual(['\\u0020a b', 'a b\\u00a0', 'a\\n']);
 });
 
 it('leaves only newlines and tabs unescaped in multiline text', () => {

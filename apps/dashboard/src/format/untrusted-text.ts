@@ -39,6 +39,15 @@ export function visibleText(text: string): string {
     .join('');
 }
 
+/** Like `visibleText`, for a whole name. White space around it would make it look like another name. */
+export function visibleName(name: string): string {
+  return visibleText(escapeOuterSpace(name));
+}
+
+export function escapeOuterSpace(name: string): string {
+  return name.replace(/^\s|\s$/g, escapeOf);
+}
+
 function escapeOf(character: string): string {
   const short = SHORT_ESCAPES[character];
   if (short !== undefined) return short;

@@ -1,3 +1,4 @@
+import { escapeOuterSpace } from '../../format/untrusted-text.js';
 import styles from './middle-ellipsis.module.css';
 import { VisibleText } from './visible-text.js';
 
@@ -9,8 +10,9 @@ const UNSPLIT_LENGTH_MAX = 20;
  * One line of text that is truncated in the middle. For names that differ only at the end, such as workers on one host.
  */
 export function MiddleEllipsis({ text }: { readonly text: string }) {
-  const characters = [...text];
-  if (characters.length <= UNSPLIT_LENGTH_MAX) return <VisibleText text={text} />;
+  const name = escapeOuterSpace(text);
+  const characters = [...name];
+  if (characters.length <= UNSPLIT_LENGTH_MAX) return <VisibleText text={name} />;
   return (
     <span className={styles.line}>
       <span className={styles.start}>

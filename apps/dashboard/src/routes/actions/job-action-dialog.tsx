@@ -47,6 +47,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
       action,
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
       ...values,
+      ...parameter.options,
     });
   return (
     <Dialog open title={actionText.jobTitle[action]} closeLabel={actionText.close} onClose={onClose}>

@@ -1,4 +1,4 @@
-import type { BulkAction, JobRow } from '@holdfast/contract';
+import type { BulkAction, JobRow, TransferBody } from '@holdfast/contract';
 import { type ReactNode, useState } from 'react';
 import { useServerNow } from '../../live/server-now.js';
 import { useSetting } from '../../settings/stored-setting.js';
@@ -6,13 +6,15 @@ import { timeZoneSetting } from '../../settings/time-zone.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
 import { isPriority, PriorityField } from './priority-field.js';
-import { QueueField } from './queue-field.js';
+import { useQueueField } from './queue-field.js';
 import { fieldValue, parseField, TimeField } from './time-field.js';
 
 const SUGGESTED_DELAY_MS = 3_600_000;
 
 interface ActionParameter {
   readonly action: BulkAction;
+  /** The options that the request needs beside the action. */
+  readonly options?: Pick<TransferBody, 'allowNewQueue'>;
   /** Absent if the action has no parameter. */
   readonly field?: ReactNode;
   /** Why the action cannot be submitted yet. */
@@ -30,6 +32,7 @@ export function useActionParameter(
     if (kind !== 'reschedule') return kind === 'reprioritise' && job ? String(job.priority) : '';
     return fieldValue(job && job.runAtMs > nowMs ? job.runAtMs : nowMs + SUGGESTED_DELAY_MS, zone);
   });
+  const destination = useQueueField();
   if (kind === 'reprioritise') {
     return {
       action: { kind, priority: Number(text) },
@@ -38,10 +41,12 @@ export function useActionParameter(
     };
   }
   if (kind === 'transfer') {
+    const { queue, allowNewQueue, field, problem } = destination;
     return {
-      action: { kind, queue: text },
-      field: <QueueField queue={text} onQueue={setText} />,
-      problem: text === '' ? actionText.queueRequired : text === job?.queue ? actionText.sameQueue : undefined,
+      action: { kind, queue },
+      options: allowNewQueue ? { allowNewQueue } : {},
+      field,
+      problem: queue === '' ? actionText.queueRequired : queue === job?.queue ? actionText.sameQueue : problem,
     };
   }
   if (kind !== 'reschedule') return { action: { kind } };

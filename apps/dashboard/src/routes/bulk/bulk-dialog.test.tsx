@@ -40,6 +40,7 @@ async function openDialog(
   const operation = { id: 'o1', status: 'running', act: action } as unknown as BulkOperation;
   const requests = mockApi({
     'GET meta': () => ({ body: { role, actor: 'ada', version: '0', features: {}, undoWindowMs: 8_000 } }),
+    'GET queues/verdict': () => ({ body: { verdict: { kind: 'misspelled', similar: 'mail', detail: 'Unknown.' } } }),
     'POST bulk/plans': () => ({ body: { planId: 'p1', plan: planBody } }),
     'POST bulk/operations': () => (lost() ? { status: 504, body: {} } : { status: 202, body: { operation } }),
   });
@@ -115,12 +116,15 @@ it('asks for the destination queue before planning a move', async () => {
   const count = await screen.findByRole('button', { name: 'Continue' });
   expect(count.getAttribute('aria-disabled')).toBe('true');
   await userEvent.type(screen.getByLabelText('Destination queue'), 'mail-slow');
+  const create = await screen.findByRole('checkbox', { name: 'Create the queue mail-slow' });
+  expect(count.getAttribute('aria-disabled')).toBe('true');
+  await userEvent.click(create);
   expect(screen.getByText('This queue does not exist yet and will be created.')).toBeDefined();
   expect(bodiesOf(requests, 'bulk/plans')).toEqual([]);
   await userEvent.click(count);
   await screen.findByRole('button', { name: 'Move 37 jobs to mail-slow' });
   expect(bodiesOf(requests, 'bulk/plans')).toEqual([
-    { act: { kind: 'transfer', queue: 'mail-slow' }, selection: { filter } },
+    { act: { kind: 'transfer', queue: 'mail-slow' }, selection: { filter }, allowNewQueue: true },
   ]);
 });
 

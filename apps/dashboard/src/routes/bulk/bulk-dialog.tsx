@@ -1,4 +1,4 @@
-import type { BulkAction, BulkPlanResponse, BulkTarget } from '@holdfast/contract';
+import type { BulkAction, BulkPlanResponse, BulkTarget, TransferBody } from '@holdfast/contract';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { planQuery, useStartOperation } from '../../api/bulk.js';
@@ -41,7 +41,7 @@ interface BulkDialogProps {
 let lastDialogId = 0;
 
 interface ParameterFormProps extends Pick<BulkAction, 'kind'> {
-  readonly onChoose: (action: BulkAction) => void;
+  readonly onChoose: (action: BulkAction, options?: Pick<TransferBody, 'allowNewQueue'>) => void;
   readonly onClose: () => void;
 }
 
@@ -49,15 +49,25 @@ interface ParameterFormProps extends Pick<BulkAction, 'kind'> {
 export function BulkDialog({ request, onClose }: BulkDialogProps) {
   const { action: requested, selection } = request.target;
   const [action, setAction] = useState(isComplete(requested) ? requested : undefined);
+  const [options, setOptions] = useState({});
+  const choose: ParameterFormProps['onChoose'] = (chosen, itsOptions = {}) => {
+    setAction(chosen);
+    setOptions(itsOptions);
+  };
   return (
     <Dialog open title={bulkText.title(requested)} closeLabel={actionText.close} onClose={onClose}>
       <p className={form.description}>{actionLabels[requested.kind].description}</p>
       {request.description !== undefined && <p className={form.about}>{request.description}</p>}
       <Scope selection={selection} hideFingerprint={request.description !== undefined} />
       {action !== undefined ? (
-        <PlanLoader request={request} target={{ act: action, selection }} onAction={setAction} onClose={onClose} />
+        <PlanLoader
+          request={request}
+          target={{ act: action, selection, ...options }}
+          onAction={setAction}
+          onClose={onClose}
+        />
       ) : (
-        <ParameterForm kind={requested.kind} onChoose={setAction} onClose={onClose} />
+        <ParameterForm kind={requested.kind} onChoose={choose} onClose={onClose} />
       )}
     </Dialog>
   );
@@ -194,14 +204,14 @@ function isRate(text: string): boolean {
 
 /** Asks for the action's parameter, which the server needs before it can plan the action. */
 function ParameterForm({ kind, onChoose, onClose }: ParameterFormProps) {
-  const { action, field, problem } = useActionParameter(kind);
+  const { action, options, field, problem } = useActionParameter(kind);
   return (
     <ActionForm
       error={null}
       busy={false}
       confirm={bulkText.count}
       disabledReason={problem}
-      onSubmit={() => onChoose(action)}
+      onSubmit={() => onChoose(action, options)}
       onClose={onClose}
     >
       {field}

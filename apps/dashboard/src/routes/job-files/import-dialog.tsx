@@ -1,55 +1,65 @@
 import type { ImportReport } from '@holdfast/contract';
-import { type ChangeEvent, useEffect, useState } from 'react';
-import { IMPORT_BYTES_MAX, type ImportChoices, useImport, useImportPreview } from '../../api/imports.js';
+import { useQuery } from '@tanstack/react-query';
+import { type ChangeEvent, useState } from 'react';
+import { IMPORT_BYTES_MAX, importPreviewQuery, useImport } from '../../api/imports.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { ActionForm, ReasonField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
-import { QueueField } from '../actions/queue-field.js';
+import { CheckboxField } from '../actions/checkbox-field.js';
+import { useQueueField } from '../actions/queue-field.js';
 import { useSubmitAction } from '../actions/use-submit-action.js';
 import { ImportPreview } from './import-preview.js';
 import { importText } from './import-text.js';
 import styles from './job-files.module.css';
 
-/** Each preview uploads the whole file, so it waits for a pause in typing. */
-const TYPING_MS = 400;
+interface ChosenFile {
+  readonly id: number;
+  readonly file?: File | undefined;
+  /** The file's new queues that resemble existing ones, once the operator has confirmed them. */
+  readonly confirmedQueues?: readonly string[] | undefined;
+}
+
+let lastFileId = 0;
 
 export default function ImportDialog({ onClose }: { readonly onClose: () => void }) {
-  const [file, setFile] = useState<File>();
-  const [choices, setChoices] = useState<ImportChoices>({ queue: '', includeFinished: false });
+  const [{ id, file, confirmedQueues }, setChosen] = useState<ChosenFile>({ id: 0 });
+  const [includeFinished, setIncludeFinished] = useState(false);
   const [reason, setReason] = useState('');
+  const { queue, allowNewQueue, isPending, problem, field } = useQueueField(importText.ownQueue);
+  const choices = { queue, includeFinished, newQueue: queue === '' ? confirmedQueues !== undefined : allowNewQueue };
+  const formProblem = fileProblem(file) ?? problem;
+  // Each preview uploads the whole file, so it waits until the name has been judged.
+  const preview = useQuery(importPreviewQuery(formProblem === undefined && !isPending ? file : undefined, id, choices));
+  const { data } = preview;
   const upload = useImport();
   const send = useSubmitAction({ send: upload.mutateAsync, onSuccess: announce, onSuccessIfMounted: onClose });
-  const { data, error, isChecking } = usePreview(file, choices);
-  const change = (changed: Partial<ImportChoices>) => {
-    upload.reset();
-    setChoices({ ...choices, ...changed });
-  };
+  const misspelled = queue === '' ? (confirmedQueues ?? data?.report.misspelledQueues) : undefined;
   const choose = (chosen: File | undefined) => {
     upload.reset();
-    setFile(chosen);
+    setChosen({ id: ++lastFileId, file: chosen });
   };
   return (
     <Dialog open wide title={importText.title} closeLabel={importText.close} onClose={onClose}>
       <ActionForm
-        error={upload.error ?? error}
+        error={upload.error ?? preview.error}
         busy={upload.isPending}
         confirm={importText.confirm}
         idempotent
-        disabledReason={isChecking ? importText.checking : validationError(file, data?.report)}
+        disabledReason={formProblem ?? (preview.isPending ? importText.checking : reportProblem(data?.report))}
         onSubmit={() => data && send({ ...choices, bytes: data.bytes, reason })}
         onClose={onClose}
       >
         <FileField onFile={choose} />
-        <QueueField queue={choices.queue} placeholder={importText.ownQueue} onQueue={(queue) => change({ queue })} />
-        <label className={styles.choice}>
-          <input
-            type="checkbox"
-            checked={choices.includeFinished}
-            onChange={({ target }) => change({ includeFinished: target.checked })}
+        {field}
+        <CheckboxField label={importText.includeFinished} checked={includeFinished} onChecked={setIncludeFinished} />
+        {misspelled && (
+          <CheckboxField
+            label={importText.createQueues(misspelled)}
+            checked={choices.newQueue}
+            onChecked={(isChecked) => setChosen({ id, file, confirmedQueues: isChecked ? misspelled : undefined })}
           />
-          {importText.includeFinished}
-        </label>
+        )}
         <div role="status">{data && <ImportPreview report={data.report} />}</div>
         <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
       </ActionForm>
@@ -77,24 +87,12 @@ function FileField({ onFile }: { readonly onFile: (file: File | undefined) => vo
   );
 }
 
-/** Checks the file again whenever it or a choice changes, and never returns the result for earlier ones. */
-function usePreview(file: File | undefined, { queue, includeFinished }: ImportChoices) {
-  const { mutate, variables, data, error, isPending } = useImportPreview();
-  const isUsable = file !== undefined && file.size <= IMPORT_BYTES_MAX;
-  const isCurrent =
-    variables?.file === file && variables?.queue === queue && variables.includeFinished === includeFinished;
-  const delayMs = variables?.queue === queue || queue === '' ? 0 : TYPING_MS;
-  useEffect(() => {
-    if (!isUsable || isCurrent) return undefined;
-    const timer = setTimeout(() => mutate({ file, queue, includeFinished }), delayMs);
-    return () => clearTimeout(timer);
-  }, [mutate, isUsable, isCurrent, delayMs, file, queue, includeFinished]);
-  return isCurrent ? { data, error, isChecking: isPending } : { data: undefined, error: null, isChecking: isUsable };
+function fileProblem(file: File | undefined): string | undefined {
+  if (file === undefined) return importText.chooseFile;
+  return file.size > IMPORT_BYTES_MAX ? importText.tooLarge : undefined;
 }
 
-function validationError(file: File | undefined, report: ImportReport | undefined): string | undefined {
-  if (file === undefined) return importText.chooseFile;
-  if (file.size > IMPORT_BYTES_MAX) return importText.tooLarge;
+function reportProblem(report: ImportReport | undefined): string | undefined {
   if (report === undefined) return importText.notChecked;
   if (report.status === 'invalid') return importText.fixFile;
   return report.created === 0 ? importText.nothingNew : undefined;

@@ -2,7 +2,7 @@ import type { ImportReport } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName, visibleText } from '../../format/untrusted-text.js';
 import form from '../actions/action-form.module.css';
 import { importText, skipsIn } from './import-text.js';
 import styles from './job-files.module.css';
@@ -36,7 +36,7 @@ export function ImportPreview({ report }: { readonly report: ImportReport }) {
       {report.queues.length > 0 && (
         <Rows label={importText.queues}>
           {report.queues.map(({ queue, jobs, isNew }) => (
-            <Row key={queue} term={queue} text={importText.queueJobs(jobs, isNew)} />
+            <Row key={queue} term={visibleName(queue)} text={importText.queueJobs(jobs, isNew)} />
           ))}
         </Rows>
       )}

@@ -1,5 +1,6 @@
 import type { ImportReport, ImportSkips } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
+import { visibleName } from '../../format/untrusted-text.js';
 
 const SKIP_REASONS: Record<keyof ImportSkips, string> = {
   duplicates: 'already in the store',
@@ -18,6 +19,8 @@ export const importText = {
   hint: 'One job on each line, with queue, name and payload. Nothing is imported until you confirm.',
   ownQueue: 'The queue that each line names',
   includeFinished: 'Also run completed and cancelled jobs again',
+  createQueues: (queues: readonly string[]) =>
+    `Create the ${queues.length === 1 ? 'queue' : 'queues'} ${queues.map(visibleName).join(', ')}`,
   notChecked: 'The file could not be checked.',
   chooseFile: 'Choose a file.',
   tooLarge: 'The file is larger than 32 MiB. Split it, or use the holdfast import command.',
@@ -29,7 +32,7 @@ export const importText = {
     `The file has ${formatNoun(errorCount, 'invalid line')}${errorCount > errors.length ? `. The first ${errors.length} are shown` : ''}`,
   errors: 'Invalid lines',
   line: (line: number) => `Line ${formatCount(line)}`,
-  summary: (jobs: number) => `${formatNoun(jobs, 'job')} will be enqueued, unless imported before.`,
+  summary: (jobs: number) => `${formatNoun(jobs, 'job')} will be enqueued.`,
   queues: 'Jobs in the file by queue',
   queueJobs: (jobs: number, isNew: boolean) => `${formatNoun(jobs, 'job')} in the file${isNew ? ' (new queue)' : ''}`,
   imported: (jobs: number) => `Imported ${formatNoun(jobs, 'job')}`,
