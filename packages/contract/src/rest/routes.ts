@@ -471,11 +471,15 @@ export interface ActivityEntry {
     readonly toQueue?: string;
     /** The time to which the jobs were rescheduled. */
     readonly runAtMs?: number;
+    /** The priority that a bulk operation set. */
+    readonly priority?: number;
   };
   readonly reason?: string;
   /** `begun`: the action is in progress, or the server stopped before recording its outcome. */
   readonly status: 'begun' | 'done' | 'failed';
   readonly outcome?: ActionOutcome;
+  /** The bulk operation was aborted. `outcome` covers only the jobs that it had reached. */
+  readonly aborted?: true;
   /** The override that was set, or `null` if it was cleared. */
   readonly limits?: GroupLimits | null;
   /** The id of the job that a clone created. */

@@ -1,8 +1,11 @@
-import type { ActivityEntry, BulkOperation, GroupLimits } from '@holdfast/contract';
+import type { ActivityEntry, GroupLimits, RedriveOptions } from '@holdfast/contract';
 import { formatLimits } from '../../format/limit-text.js';
-import { formatCount, formatNoun, formatRate } from '../../format/number.js';
-import { formatAge } from '../../format/time.js';
+import { formatCount, formatNoun } from '../../format/number.js';
+import { formatAge, formatDateTime } from '../../format/time.js';
+import { visibleText } from '../../format/untrusted-text.js';
 import { staleText } from '../actions/stale-text.js';
+
+type ActionParameters = Pick<ActivityEntry['target'], 'toQueue' | 'runAtMs' | 'priority'> & RedriveOptions;
 
 const actionLabels: Readonly<Record<string, string>> = {
   redrive: 'Retry',
@@ -54,13 +57,13 @@ export const activityText = {
     target: 'Jobs',
     progress: 'Progress',
     by: 'By',
-    when: 'Started',
+    when: 'When',
     controls: 'Controls',
   },
   audit: 'Audit trail',
   auditColumns: { when: 'When', by: 'By', action: 'Action', target: 'Target', outcome: 'Outcome', reason: 'Reason' },
   auditRetention: ({ ageMs, count }: { readonly ageMs: number; readonly count: number }) =>
-    `Actions taken through this dashboard and its API. The latest ${formatCount(count)} are kept for ${formatAge(ageMs)}.`,
+    `Actions taken through this dashboard, its API and the CLI. The latest ${formatCount(count)} are kept for ${formatAge(ageMs)}.`,
   noAudit: 'No actions recorded yet',
   noAuditNote:
     'Actions such as pause, retry and cancel appear here with the user and the reason. Changes made by application code are not listed.',
@@ -68,9 +71,17 @@ export const activityText = {
   ids: (count: number) => formatNoun(count, 'job'),
   queue: (queue: string) => `queue ${queue}`,
   inQueue: (queue: string) => `in ${queue}`,
-  resetFailedStep: 'with failed steps reset',
-  includeStale: 'including stale jobs',
-  to: (destination: string) => `to ${destination}`,
+  /** The parameters of an action, each of which follows the description of its jobs. */
+  parameters: ({ toQueue, runAtMs, priority, resetFailedStep, includeStale }: ActionParameters) =>
+    [
+      toQueue !== undefined && `to ${visibleText(toQueue)}`,
+      runAtMs !== undefined && `to ${formatDateTime(runAtMs)}`,
+      priority !== undefined && `to priority ${formatCount(priority)}`,
+      resetFailedStep && 'with failed steps reset',
+      includeStale && 'including stale jobs',
+    ]
+      .map((words) => (words ? ` · ${words}` : ''))
+      .join(''),
   limitTarget: ({ act, target: { queue, group, limiter } }: ActivityEntry) =>
     [
       act === 'setGroupDefaults' && 'each group',
@@ -82,13 +93,14 @@ export const activityText = {
   override: (limits: GroupLimits | null) => formatLimits(limits ?? {}) || 'reset',
   operation: (id: string) => `operation ${id}`,
   by: (actor: string, role: string) => `${actor} (${role})`,
-  rate: (operation: BulkOperation) => `${formatRate(operation.ratePerSecond)} /s`,
-  outcome: ({ status, outcome, spawned, error, uncertain }: ActivityEntry) => {
+  outcome: ({ status, outcome, spawned, error, uncertain, aborted }: ActivityEntry) => {
+    const after = outcome?.done ? ` after ${formatNoun(outcome.done, 'job')}` : '';
     if (status === 'failed') {
-      const failed = error === undefined ? 'failed' : `failed: ${error}`;
-      return uncertain === true ? `${failed}; may have been applied` : failed;
+      const failed = error === undefined ? `failed${after}` : `failed${after}: ${error}`;
+      return uncertain === true ? `${failed}; ${after && 'more '}may have been applied` : failed;
     }
-    if (status === 'begun') return 'started';
+    if (status === 'begun') return 'in progress or interrupted';
+    if (aborted) return `aborted${after || ' before any change'}`;
     if (outcome === undefined) return 'done';
     const skipped = outcome.matched - outcome.done;
     const stale = staleText.summary(outcome.skipped);

@@ -10,7 +10,6 @@ import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { formatDateTime } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { filterSummary } from '../bulk/bulk-text.js';
@@ -91,16 +90,12 @@ function AuditTable({ entries }: { readonly entries: readonly ActivityEntry[] })
             <td className={styles.action}>{activityText.action(entry.act)}</td>
             <td className={styles.target}>
               {isAboutLimits(entry) ? <LimitTarget entry={entry} /> : <EntryTarget target={entry.target} />}
-              {entry.target.resetFailedStep && ` · ${activityText.resetFailedStep}`}
-              {entry.target.includeStale && ` · ${activityText.includeStale}`}
+              {activityText.parameters(entry.target)}
             </td>
             <td className={classNames(styles.outcome, entry.status === 'failed' && styles.wrong)}>
               {visibleText(activityText.outcome(entry))}
             </td>
-            <td
-              className={classNames(styles.why, table.muted)}
-              title={entry.reason === undefined ? undefined : visibleText(entry.reason)}
-            >
+            <td className={classNames(styles.why, table.muted)}>
               {entry.reason !== undefined && <VisibleText text={entry.reason} />}
             </td>
           </tr>
@@ -126,7 +121,7 @@ function LimitTarget({ entry }: { readonly entry: ActivityEntry }) {
 }
 
 function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
-  const { ids, idsCount, filter, errorLabel, queue, operation, toQueue, runAtMs, schedule, flow, alert } = target;
+  const { ids, idsCount, filter, errorLabel, queue, operation, schedule, flow, alert } = target;
   if (alert !== undefined) return <VisibleText text={alert} />;
   if (flow !== undefined) {
     return (
@@ -145,7 +140,6 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
       </>
     );
   }
-  const destination = runAtMs === undefined ? toQueue : formatDateTime(runAtMs);
   const [only] = ids ?? [];
   if (only !== undefined && (idsCount ?? ids?.length) === 1) {
     return (
@@ -155,7 +149,6 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
         </Link>
         {target.step !== undefined && ` · ${visibleText(target.step)}`}
         {target.message !== undefined && ` · ${visibleText(target.message)}`}
-        {destination !== undefined && ` ${activityText.to(visibleText(destination))}`}
       </>
     );
   }
@@ -164,7 +157,6 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
     ...(queue === undefined ? [] : [activityText.queue(visibleText(queue))]),
     ...(filter === undefined ? [] : [filterSummary(filter, errorLabel)]),
     ...(operation === undefined ? [] : [activityText.operation(visibleText(operation))]),
-    ...(destination === undefined ? [] : [activityText.to(visibleText(destination))]),
   ];
   return <span>{words.join(' · ')}</span>;
 }

@@ -50,7 +50,8 @@ export function OperationTable({ operations }: { readonly operations: readonly B
 }
 
 function OperationRow({ operation }: { readonly operation: BulkOperation }) {
-  const { status } = operation;
+  const { status, act, problem } = operation;
+  const skipped = bulkText.skipped(operation);
   return (
     <tr>
       <td className={styles.status}>
@@ -60,7 +61,10 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
         </span>
       </td>
       <td className={styles.target}>
-        <strong>{actionLabels[operation.act.kind].verb}</strong> <Target operation={operation} />
+        <strong>{actionLabels[act.kind].verb}</strong> <Target operation={operation} />
+        <span className={styles.words}>
+          {activityText.parameters(act.kind === 'transfer' ? { toQueue: act.queue } : act)}
+        </span>
         {operation.reason !== undefined && (
           <span className={styles.reason}>
             <VisibleText text={operation.reason} />
@@ -70,9 +74,11 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
       </td>
       <td className={styles.progress}>
         <ProgressBar value={operation.done} max={operation.planned} label={bulkText.progress(operation)} />
-        <span className={styles.numbers} title={bulkText.skipped(operation)}>
-          {operation.problem === undefined ? bulkText.progress(operation) : visibleText(operation.problem)}
-        </span>
+        <span className={styles.numbers}>{bulkText.progress({ ...operation, skipped: {} })}</span>
+        {skipped !== undefined && <span className={styles.numbers}>{skipped}</span>}
+        {problem !== undefined && (
+          <span className={classNames(styles.numbers, styles.wrong)}>{visibleText(problem)}</span>
+        )}
       </td>
       <td className={styles.by} title={visibleText(activityText.by(operation.actor, operation.role))}>
         <VisibleText text={operation.actor} />

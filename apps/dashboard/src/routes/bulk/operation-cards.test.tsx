@@ -1,7 +1,7 @@
 import type { BulkOperation } from '@holdfast/contract';
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { mockApi } from '../../testing/mock-api.js';
 import { dismissToasts, renderInPage } from '../../testing/render-in-page.js';
 import { OperationTable } from '../activity/operation-table.js';
@@ -91,8 +91,24 @@ it.each(['scheduled', 'changed'])('says that "run now" may have skipped waiting 
   const operation = { ...removal, act: { kind: 'runNow' }, status: 'done', skipped: { [reason]: 2 } } as const;
   renderInPage(<OperationTable operations={[operation]} />);
   expect(
-    screen.getByTitle('2 skipped: 2 blocked by other jobs, waiting in a step, or changed since the count'),
+    screen.getByText('2 skipped: 2 blocked by other jobs, waiting in a step, or changed since the count'),
   ).toBeDefined();
+});
+
+it('keeps the card of a retry whose jobs die after it has ended', async () => {
+  vi.useFakeTimers({ shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  const retry = { ...removal, act: { kind: 'redrive' }, status: 'done', done: 37, jobsRecorded: true };
+  const diedAgain = { value: 0, relation: 'exact' };
+  mockApi({ ...handlers, 'GET bulk/operations/o1': () => ({ body: { operation: { ...retry, diedAgain } } }) });
+  watchOperation('o1');
+  renderInPage(<OperationCards />);
+  await screen.findByText('37 jobs retried');
+  diedAgain.value = 13;
+  await act(() => vi.advanceTimersByTimeAsync(3000));
+  await screen.findByRole('link', { name: '13 died again' });
+  await act(() => vi.advanceTimersByTimeAsync(20_000));
+  expect(screen.getByRole('link', { name: '13 died again' })).toBeDefined();
 });
 
 it('announces the undo window once, not on every tick of the countdown', async () => {

@@ -75,11 +75,11 @@ export class EnqueueActions {
       .catch(async (error: unknown) => {
         // After any other error the job may exist, which is what an entry that stays `begun` means.
         if (error instanceof HoldfastError && error.outcome === 'rejected') {
-          await this.#activity.end(begun, undefined, error.code);
+          await this.#activity.end(begun, { status: 'failed', error: error.code });
         }
         throw error;
       });
-    await this.#activity.end({ ...begun, entry: { ...begun.entry, target: { queue, ids: [id] } } }, undefined);
+    await this.#activity.end(begun, { status: 'done', target: { queue, ids: [id] } });
     return id;
   }
 

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import {
-  type ActionOutcome,
   type ActivityEntry,
   type ActivityResponse,
   type Clock,
@@ -39,7 +38,7 @@ export type EntryDetails = Partial<
   Pick<ActivityEntry, 'target' | 'outcome' | 'cloned' | 'spawned' | 'status' | 'error'>
 >;
 
-type Ended = EntryDetails & Pick<ActivityEntry, 'status' | 'error' | 'uncertain'>;
+type Ended = EntryDetails & Pick<ActivityEntry, 'status' | 'error' | 'uncertain' | 'aborted'>;
 
 interface ActivityLogOptions {
   readonly clock: Pick<Clock, 'now'>;
@@ -107,7 +106,7 @@ export class ActivityLog {
     // A failure to record the outcome must not hide it from the caller, who might then repeat an action that succeeded.
     // The entry stays `begun`, which means "outcome unknown".
     const end = (ended: Ended) =>
-      this.#end(begun, ended).catch((error: unknown) => {
+      this.end(begun, ended).catch((error: unknown) => {
         this.#options.warn(`Could not record the outcome of the ${begun.entry.act} action: ${String(error)}`);
       });
     const result = await run().catch(async (error: unknown) => {
@@ -146,9 +145,9 @@ export class ActivityLog {
     return before === undefined ? { begun } : { begun, before };
   }
 
-  async end(begun: PendingEntry, outcome: ActionOutcome | undefined, error?: string): Promise<void> {
-    const ended = error === undefined ? { status: 'done' as const } : { status: 'failed' as const, error };
-    await this.#end(begun, { ...ended, ...(outcome === undefined ? {} : { outcome }) });
+  async end(begun: PendingEntry, ended: Ended): Promise<void> {
+    this.#options.onChange();
+    await this.#write(begun, (records) => records.put(begun.key, { ...begun.entry, ...ended }));
   }
 
   /** Lists entries, newest first. @throws CursorInvalidError */
@@ -171,11 +170,6 @@ export class ActivityLog {
     // Also trims on the first write, because a process may never reach `TRIM_EVERY` actions.
     if (this.#written++ % TRIM_EVERY === 0) await this.#trim();
     return stored?.isNew === false ? stored.value : undefined;
-  }
-
-  async #end(begun: PendingEntry, ended: Ended): Promise<void> {
-    this.#options.onChange();
-    await this.#write(begun, (records) => records.put(begun.key, { ...begun.entry, ...ended }));
   }
 
   /**

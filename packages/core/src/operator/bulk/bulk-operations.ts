@@ -254,11 +254,11 @@ export class BulkOperations {
     const skipped = changed === 0 ? record.skipped : { ...record.skipped, changed };
     const ended = { ...record, status, skipped, endedAtMs: this.#clock.now() };
     const { changed: _changed, ...byState } = skipped;
-    await this.#activity.end(
-      record.activity,
-      { matched, done: record.done, skipped: byState },
-      status === 'failed' ? 'OPERATION_FAILED' : undefined,
-    );
+    await this.#activity.end(record.activity, {
+      outcome: { matched: counted + changed, done: record.done, skipped: byState },
+      ...(status === 'failed' ? { status, error: 'OPERATION_FAILED' } : { status: 'done' }),
+      ...(status === 'aborted' && { aborted: true }),
+    });
     // Saved last, because no runner returns to an operation that is over to complete its audit entry.
     await this.save(problem === undefined ? ended : { ...ended, problem });
   }

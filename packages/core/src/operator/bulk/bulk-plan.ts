@@ -69,6 +69,7 @@ export function actionTarget(action: BulkAction): ActivityEntry['target'] {
     return { ...(resetFailedStep && { resetFailedStep }), ...(includeStale && { includeStale }) };
   }
   if (action.kind === 'reschedule') return { runAtMs: action.runAtMs };
+  if (action.kind === 'reprioritise') return { priority: action.priority };
   return action.kind === 'transfer' ? { toQueue: action.queue } : {};
 }
 

@@ -55,6 +55,14 @@ it('records who pauses, resumes and aborts an operation, but not rejected reques
   ]);
 });
 
+it('records an undone deletion as aborted, and not its jobs as skipped', async () => {
+  const { get, post, plan, begin } = await createHarness({ undoWindowMs: 500 });
+  await post(`bulk/operations/${await begin(await plan('remove'))}/abort`);
+  await expect
+    .poll(async () => (await get('activity')).entries[1])
+    .toMatchObject({ act: 'bulk remove', status: 'done', aborted: true, outcome: { matched: 0, done: 0 } });
+});
+
 it('honours an abort that arrives during a resume', async () => {
   const { store, get, post, plan, begin } = await createHarness();
   const operation = `bulk/operations/${await begin(await plan('remove'))}`;
