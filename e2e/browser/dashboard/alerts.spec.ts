@@ -32,8 +32,9 @@ test.describe('with a destination', () => {
     await app.createDeadJobs('mail', Array(3).fill({ class: 'Error', message: 'The mail server is down' }));
     await new Queue('sync', { store: app.store }).pauseGroup('acme');
     const outage = '3 of 3 attempts in mail failed';
+    const row = 'The mail server is down 3 jobs in mail died. 100% of attempts failed';
     await page.goto(app.url);
-    await expect(page.getByRole('link', { name: outage })).toBeVisible();
+    await expect(page.getByRole('link', { name: row })).toBeVisible();
     await expect(page.getByRole('link', { name: 'sync has 1 paused group' })).toBeVisible();
     await expect.poll(() => received.join(), { timeout: 60_000 }).toContain(outage);
     await expect(page.getByRole('link', { name: 'Alerts 1' })).toBeVisible();
@@ -45,7 +46,7 @@ test.describe('with a destination', () => {
 
     await page.goto(`${app.url}queue?name=mail`);
     const problem = page.getByRole('region', { name: 'Needs attention' }).getByRole('listitem');
-    await expect(problem).toContainText([`The mail server is down ${outage}`]);
+    await expect(problem).toContainText([row]);
     await expect(problem.getByRole('img', { name: 'Critical' })).toBeVisible();
     await page.getByRole('link', { name: /^Alerts \d/ }).click();
     const alert = page.getByRole('list', { name: 'Alerts' }).getByRole('listitem').filter({ hasText: outage });
@@ -57,13 +58,22 @@ test.describe('with a destination', () => {
     await alert.getByRole('button', { name: 'End silence' }).click();
     await expect(alert).not.toContainText('Silenced by');
 
+    await page.getByRole('button', { name: 'Silence all' }).click();
+    await page.getByRole('button', { name: 'For an hour' }).click();
+    await page.getByRole('link', { name: 'Overview' }).click();
+    const notice = page.getByRole('alert').filter({ hasText: 'All alerts are silenced' });
+    await expect(notice).toContainText(/By .+, until /);
+    await notice.getByRole('button', { name: 'End silence' }).click();
+    await expect(notice).toBeHidden();
+    await page.goBack();
+
     await page.getByRole('button', { name: 'Send a test' }).click();
     await expect(page.getByText('The test message was delivered')).toBeVisible();
     await expect(alert).toContainText('Critical');
     await alert.getByRole('link').click();
     await expect(page).toHaveURL(/jobs\?queue=mail&state=dead&job=/);
     await page.goto(`${app.url}activity`);
-    await expect(page.getByRole('row', { name: 'Silence alert' })).toBeVisible();
+    await expect(page.getByRole('row', { name: 'Silence alert' }).first()).toBeVisible();
 
     app.role = 'viewer';
     await page.goto(`${app.url}alerts`);

@@ -11,6 +11,15 @@ export function alertsQuery(refresh: RefreshOptions) {
   });
 }
 
+export function silencesQuery(refresh: RefreshOptions) {
+  return queryOptions({
+    queryKey: ['alerts', 'silences'],
+    queryFn: ({ signal }) => getJson<AlertsResponse>(['alerts'], { firing: true, limit: 1 }, signal),
+    select: ({ silences }) => silences,
+    ...refresh,
+  });
+}
+
 export function useSilenceAlert() {
   const client = useQueryClient();
   return useMutation({

@@ -19,13 +19,15 @@ export type AttentionItem = AttentionFact & {
   /** Present if the problem concerns one job name, or one of its steps. */
   readonly jobName?: string | undefined;
   readonly step?: string | undefined;
+  /** When jobs began to fail, to within 30 seconds. Absent for other problems, or if no record reaches that far back. */
+  readonly beganAtMs?: number | undefined;
   /** The `id` of an earlier item that stands for the same problem. Skip such items to list each problem once. */
   readonly partOf?: string;
 };
 
 /** A problem with failed jobs, for display. */
 export interface ProblemSummary {
-  /** The redacted error of one of the jobs, never a pattern. Absent once they have all been retried or deleted. */
+  /** The redacted error of a job that `path` lists, never a pattern. Absent once all have been retried or deleted. */
   readonly error?: { readonly class: string; readonly message: string };
   /** What happened to the jobs, such as "68 jobs (notify) died in webhooks". */
   readonly impact: string;

@@ -1,7 +1,9 @@
 /** Which jobs a problem leads to, and the problems about a few failing jobs and about what waits for them. */
 import { RetryAfter, Snooze } from '@holdfast/contract';
+import { HISTORY_NAMESPACE } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
-import { StoredAlerts } from '../../src/operator/alerts/alert-storage.js';
+import { startHistory } from '../../src/history/start-history.js';
+import { ALERTS_NAMESPACE, StoredAlerts } from '../../src/operator/alerts/alert-storage.js';
 import { Operator } from '../../src/operator/start-operator.js';
 import { Flows } from '../../src/producer/start-flows.js';
 import {
@@ -143,6 +145,121 @@ describe('the link of a problem and of its alert', STORY_OPTIONS, () => {
     await new StoredAlerts(app.store).update(({ cleared }) => cleared.push({ ...alert, ...times }));
     const { alerts } = await operator.alerts.list({ limit: 1 });
     expect(await linked(alerts[0])).toEqual(idsOf(failing));
+  });
+});
+
+describe('an outage with several errors', STORY_OPTIONS, () => {
+  const RARE = 'No such mailbox';
+  function start(options = {}) {
+    const parts = setUp(options);
+    parts.app.work(({ payload }) => Promise.reject(new Error(payload)));
+    async function fail(length: number, payload: string, jobOptions: object = retryEvery(HOUR)) {
+      const jobs = await parts.app.add(length, 'send', { payload, ...jobOptions });
+      await parts.app.clock.advance(5 * SECOND);
+      return jobs;
+    }
+    return { ...parts, fail, outage: () => parts.problem('failureRate') };
+  }
+
+  it.each([
+    [retryEvery(HOUR), retryEvery(HOUR), 'are retrying. 3 more have other errors'],
+    [retryEvery(HOUR), { maxAttempts: 1 }, 'are retrying. 3 more are dead'],
+    [{ maxAttempts: 1 }, retryEvery(HOUR), 'died. 3 more are retrying'],
+    [{ maxAttempts: 1 }, { maxAttempts: 1 }, 'died. 3 more have other errors'],
+  ])('shows, counts and links to the commonest: %#', async (ofCommon, ofRare, impact) => {
+    const { app, fail, outage, linked } = start();
+    const beganAtMs = app.clock.now();
+    const common = await fail(97, ERROR, ofCommon);
+    await fail(3, RARE, ofRare);
+    await app.clock.advance(6 * MINUTE);
+    const row = await outage();
+    const summary = {
+      error: { message: ERROR },
+      impact: `97 jobs (send) in shop ${impact}. 100% of recent jobs failed`,
+    };
+    expect(row).toMatchObject({ summary, beganAtMs: expect.closeTo(beganAtMs, -4.5) });
+    const page = app.delivered.find(isCritical);
+    expect(page).toMatchObject({ plainText: expect.stringContaining(ERROR), beganAtMs: row.beganAtMs });
+    for (const each of [row, page]) expect(await linked(each)).toEqual(idsOf(common));
+  });
+
+  it('follows a change of the commonest error without another alert', async () => {
+    const { app, operator, fail, outage } = start();
+    await fail(20, RARE);
+    await app.clock.advance(6 * MINUTE);
+    const sent = app.delivered.length;
+    await fail(30, ERROR);
+    await app.clock.advance(2 * MINUTE);
+    expect((await outage()).summary.error.message).toBe(ERROR);
+    expect((await operator.alerts.list({ limit: 1 })).alerts[0].text).toContain(
+      `30 jobs are retrying with Error: ${ERROR}`,
+    );
+    expect(app.delivered).toHaveLength(sent);
+  });
+
+  it('leaves out the jobs that failed before it', async () => {
+    const { app, fail, outage, linked } = start({ thresholds: { backlogMs: Infinity } });
+    await fail(8, RARE, retryEvery(2 * HOUR));
+    await fail(1, ERROR, { maxAttempts: 1 });
+    await app.stopWorkers();
+    app.work(({ payload }) => payload === ERROR && Promise.reject(new Error(payload)));
+    await fail(100, 'succeeds');
+    await app.clock.advance(30 * MINUTE);
+    const failing = await fail(12, ERROR, { maxAttempts: 1 });
+    await app.clock.advance(2 * MINUTE);
+    expect((await outage()).summary.impact).toBe('12 jobs (send) in shop died. 100% of recent jobs failed');
+    expect(await linked(await outage())).toEqual(idsOf(failing));
+  });
+
+  it('reads a bounded number of jobs, and says so', async () => {
+    const { app, fail, outage } = start();
+    await fail(1200, ERROR);
+    await fail(250, RARE);
+    await app.clock.advance(2 * MINUTE);
+    const impact = 'At least 750 jobs (send) in shop are retrying. At least 250 more have other errors';
+    expect((await outage()).summary).toMatchObject({
+      error: { message: ERROR },
+      impact: expect.stringContaining(impact),
+    });
+  });
+
+  it('keeps its start for longer than the tallies reach, although no process sends alerts', async () => {
+    const app = new App({});
+    const history = startHistory({ store: app.store, clock: app.clock });
+    app.work(app.call);
+    app.addEvery(10 * SECOND, 'send', retryEvery(HOUR));
+    await app.clock.advance(3 * MINUTE);
+    const beganAtMs = app.clock.now();
+    app.isBroken = true;
+    await app.clock.advance(25 * MINUTE + SECOND);
+    const [row] = (await new Operator({ store: app.store, clock: app.clock }).warnings.listAll()).items;
+    expect(Math.abs(row.beganAtMs - beganAtMs)).toBeLessThanOrEqual(30 * SECOND);
+    expect(row.summary.impact).toContain(`${app.failedCalls} jobs (send) in shop are retrying`);
+    await history.close();
+  });
+
+  it('hides what `redact` hides', async () => {
+    const redact = (job) => ({ ...job, lastError: job.lastError && { ...job.lastError, message: 'Hidden' } });
+    const { app, fail, outage } = start({ redaction: { redact } });
+    await fail(20, ERROR);
+    await fail(1, RARE);
+    await app.clock.advance(2 * MINUTE);
+    expect((await outage()).summary.error.message).toBe('Hidden');
+    expect(JSON.stringify(await outage())).not.toMatch(/provider|mailbox/);
+  });
+
+  it('keeps no error of an erased job', async () => {
+    const { app, fail } = start();
+    const common = await fail(20, 'No account for Ada');
+    await fail(3, RARE);
+    await app.clock.advance(6 * MINUTE);
+    const stored = async () => {
+      const read = (namespace) => app.store.entries({ namespace, prefix: '', limit: 200 });
+      return JSON.stringify([await read(ALERTS_NAMESPACE), await read(HISTORY_NAMESPACE)]);
+    };
+    expect(await stored()).toContain('Ada');
+    await app.queue.erase(idsOf(common));
+    expect(await stored()).not.toContain('Ada');
   });
 });
 

@@ -1,21 +1,16 @@
-import type { Alert, AlertsResponse } from '@holdfast/contract';
+import type { Alert, AlertSilence } from '@holdfast/contract';
 import { Link } from 'wouter';
-import { useSilenceAlert } from '../../api/alerts.js';
 import { StatusBadge } from '../../components/data/status-badge.js';
-import { showToast } from '../../components/feedback/toasts.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { problemParts } from '../../format/problem.js';
 import { ActionButton, useDeniedReason } from '../actions/action-button.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
+import { useSetSilence } from './silence-notices.js';
 
-interface AlertItemProps {
-  readonly alert: Alert;
-  readonly silence: AlertsResponse['silences'][number] | undefined;
-}
-
-export function AlertItem({ alert, silence }: AlertItemProps) {
+export function AlertItem({ alert }: { readonly alert: Alert }) {
+  const { silence } = alert;
   const isFiring = alert.clearedAtMs === undefined;
   const { headline, details } = problemParts(alert);
   const description = <VisibleText text={headline} />;
@@ -36,7 +31,7 @@ export function AlertItem({ alert, silence }: AlertItemProps) {
           </p>
         )}
         <p className={styles.detail}>
-          {text.period(alert.firedAtMs, alert.clearedAtMs)}
+          {text.period(alert)}
           {silence && <VisibleText text={text.silenced(silence.actor, silence.untilMs)} />}
         </p>
       </div>
@@ -45,14 +40,14 @@ export function AlertItem({ alert, silence }: AlertItemProps) {
   );
 }
 
-interface SilenceButtonProps extends Pick<AlertItemProps, 'silence'> {
+interface SilenceButtonProps {
+  readonly silence: AlertSilence | undefined;
   readonly label: string;
   readonly alertKey: string;
 }
 
 export function SilenceButton({ label: title, alertKey: key, silence }: SilenceButtonProps) {
-  const { mutate } = useSilenceAlert();
-  const onError = ({ message }: Error) => showToast({ tone: 'failed', text: text.silenceFailed, detail: message });
+  const setSilence = useSetSilence(key);
   const choices = [...text.durations, ...(silence ? [{ label: text.endSilence, durationMs: 0 }] : [])];
   if (useDeniedReason('operator') !== undefined) {
     return (
@@ -72,7 +67,7 @@ export function SilenceButton({ label: title, alertKey: key, silence }: SilenceB
               variant="quiet"
               onAction={() => {
                 close();
-                mutate({ key, durationMs }, { onError });
+                setSilence(durationMs);
               }}
             >
               {label}

@@ -7,13 +7,13 @@ import { showToast } from '../../components/feedback/toasts.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionButton } from '../actions/action-button.js';
 import { AlertItem, SilenceButton } from './alert-item.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
 import { CurrentProblems } from './current-problems.js';
+import { SilenceNotices } from './silence-notices.js';
 
 export default function AlertsPage() {
   const query = useQuery(alertsQuery(useRefresh(SLOW_REFRESH_MS)));
@@ -29,6 +29,7 @@ export default function AlertsPage() {
         )}
         {query.data?.configured && <TestButton />}
       </PageHeader>
+      <SilenceNotices />
       <CurrentProblems />
       <section className={styles.section}>
         <h2>{text.history}</h2>
@@ -55,7 +56,7 @@ function TestButton() {
   );
 }
 
-function AlertList({ configured, deliveryError, alerts, silences, more }: AlertsResponse) {
+function AlertList({ configured, deliveryError, alerts, more }: AlertsResponse) {
   return (
     <>
       {!configured && (
@@ -68,19 +69,12 @@ function AlertList({ configured, deliveryError, alerts, silences, more }: Alerts
           <VisibleText text={deliveryError} />
         </Banner>
       )}
-      {silences
-        .filter(({ key }) => key === '*' || key.startsWith('queue:'))
-        .map(({ key, actor, untilMs }) => (
-          <Banner key={key} tone="caution" title={visibleText(text.silencedScope(key))}>
-            <VisibleText text={text.silencedBy(actor, untilMs)} />
-          </Banner>
-        ))}
       {alerts.length === 0 ? (
         configured && <p className={styles.none}>{text.empty}</p>
       ) : (
         <ul className={styles.alerts} aria-label={text.title}>
           {alerts.map((alert) => (
-            <AlertItem key={alert.id} alert={alert} silence={silences.find(({ key }) => key === alert.key)} />
+            <AlertItem key={alert.id} alert={alert} />
           ))}
         </ul>
       )}

@@ -1,3 +1,4 @@
+import type { Alert } from '@holdfast/contract';
 import { formatAge, formatDateTime } from '../../format/time.js';
 
 const HOUR_MS = 3_600_000;
@@ -20,10 +21,11 @@ export const alertsText = {
   critical: 'Critical',
   warning: 'Warning',
   cleared: 'Cleared',
-  period: (firedAtMs: number, clearedAtMs: number | undefined) =>
-    clearedAtMs === undefined
-      ? `Since ${formatDateTime(firedAtMs)}`
-      : `${formatDateTime(firedAtMs)}, for ${formatAge(clearedAtMs - firedAtMs)}`,
+  period: ({ beganAtMs, firedAtMs, clearedAtMs }: Alert) => {
+    const began = beganAtMs === undefined ? '' : `Failures began ${formatDateTime(beganAtMs)} · `;
+    const cleared = clearedAtMs === undefined ? '' : `, and cleared after ${formatAge(clearedAtMs - firedAtMs)}`;
+    return `${began}Fired ${formatDateTime(firedAtMs)}${cleared}`;
+  },
   silence: 'Silence',
   silenceAll: 'Silence all',
   silencedScope: (key: string) =>

@@ -46,6 +46,15 @@ it('reports recent deaths once, beginning with their error', () => {
   expect(screen.getByRole('listitem').textContent).toBe('No mailbox 7 2 jobs died in mail · SmtpError');
 });
 
+it('says when an outage began', () => {
+  const summary = { error: { class: 'SmtpError', message: 'No server' }, impact: '97 jobs in mail are retrying' };
+  const outage = { id: 'outage', kind: 'failureRate', text: '', summary, path: '/', beganAtMs: 1_800_000_000_000 };
+  renderInPage(<AttentionList response={{ ...quiet, items: [outage], total: 1 }} failed={false} />);
+  const row = screen.getByRole('listitem');
+  expect(row.textContent).toMatch(/^No server 97 jobs in mail are retrying · SmtpError · began .+ ago$/);
+  expect(Date.parse(row.querySelector('time').dateTime)).toBe(outage.beganAtMs);
+});
+
 it('names the severity, and does not let many problems of one kind hide another', () => {
   const stall = (id) => ({ id, kind: 'nobodyWorks', severity: 'critical', text: 'A stall', path: '/' });
   const crash = { id: 'crash', kind: 'crash', severity: 'warning', text: 'A crash', path: '/leases' };

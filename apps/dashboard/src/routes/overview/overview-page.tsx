@@ -14,6 +14,7 @@ import { ThroughputChart } from '../../history/throughput-chart.js';
 import { useRangeQuery } from '../../history/use-history.js';
 import { useKeepRange } from '../../history/use-time-range.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { SilenceNotices } from '../alerts/silence-notices.js';
 import { AttentionList } from './attention-list.js';
 import styles from './overview.module.css';
 import { OverviewStats } from './overview-stats.js';
@@ -32,6 +33,7 @@ export function OverviewPage() {
         <RangePicker />
       </PageHeader>
       <RangeNotice />
+      <SilenceNotices />
       <QueryBoundary query={overview} loading={<Skeleton rows={6} label={overviewText.loading} />}>
         {(response) => <Overview response={response} />}
       </QueryBoundary>
@@ -46,7 +48,7 @@ function Overview({ response }: { readonly response: OverviewResponse }) {
   const isFirstVisit = queues.data?.queues.every(({ isNew }) => isNew);
   return (
     <div className={styles.sections}>
-      {(!isFirstVisit || Boolean(attention.data?.total)) && (
+      {(!isFirstVisit || attention.isError || Boolean(attention.data?.total)) && (
         <AttentionList response={attention.data} failed={attention.isError} />
       )}
       <OverviewStats totals={response.totals} />

@@ -20,6 +20,7 @@ export const overviewText = {
   attentionNotListed: (count: number) => `${formatCount(count)} more not shown.`,
   unexamined: (count: number) => `Still examining ${formatCount(count)} ${count === 1 ? 'queue' : 'queues'}.`,
   related: (count: number) => `${formatCount(count)} related`,
+  began: 'began',
   ago: 'ago',
   moreAttention: (count: number) => `Show ${formatCount(count)} more`,
   noQueues: { title: 'No queues yet', note: 'Register a queue and enqueue its first job:' },

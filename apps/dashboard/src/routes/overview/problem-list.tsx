@@ -16,7 +16,8 @@ import styles from './problem-list.module.css';
 const ICONS = { critical: 'dead', warning: 'warning', notice: 'info' } as const;
 const PROMINENT_NOTICES = ['retryingJobs', 'pausedQueue'];
 
-export interface Problem extends Pick<AttentionItem, 'id' | 'text' | 'summary' | 'path' | 'severity' | 'partOf'> {
+export interface Problem
+  extends Pick<AttentionItem, 'id' | 'text' | 'summary' | 'path' | 'severity' | 'partOf' | 'beganAtMs'> {
   readonly kind: string;
   /** When a job last failed with the error. */
   readonly lastAtMs?: number | undefined;
@@ -85,19 +86,21 @@ function Row({ item, parts }: { readonly item: Problem; readonly parts: readonly
 function ProblemLink({ item }: { readonly item: Problem }) {
   const { headline, details } = problemParts(item);
   const keepRange = useKeepRange();
+  const atMs = item.beganAtMs ?? item.lastAtMs;
   return (
     <Link href={keepRange(item.path)} className={styles.link} title={visibleText(problemLine(item))}>
       <span className={styles.headline}>
         <VisibleText text={headline} />
       </span>{' '}
-      {details.length > 0 && (
+      {(details.length > 0 || atMs !== undefined) && (
         <span className={styles.details}>
           <VisibleText text={details.join(' · ')} />
-          {item.lastAtMs !== undefined && (
+          {atMs !== undefined && (
             <>
-              {' · '}
+              {details.length > 0 && ' · '}
               <span className={styles.age}>
-                <Age atMs={item.lastAtMs} /> {overviewText.ago}
+                {item.beganAtMs !== undefined && `${overviewText.began} `}
+                <Age atMs={atMs} /> {overviewText.ago}
               </span>
             </>
           )}

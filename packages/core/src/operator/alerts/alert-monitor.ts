@@ -236,11 +236,11 @@ export class AlertMonitor {
 }
 
 function conditionOf(warning: Warning): Condition | undefined {
-  const { id: key, kind, tone, severity, path, jobName, step } = warning;
+  const { id: key, kind, tone, severity, path, jobName, step, beganAtMs } = warning;
   if (severity === undefined || isReportedOtherwise(warning)) return undefined;
   const { queue = queueOf(warning), text = warning.text, confirmMs: _confirmMs, ...policy } = warning.alert ?? {};
   const names = { ...(queue && { queue }), ...(jobName && { jobName }), ...(step && { step }) };
-  return { key, kind, tone, severity, text, path, ...names, ...policy };
+  return { key, kind, tone, severity, text, path, ...names, ...(beganAtMs !== undefined && { beganAtMs }), ...policy };
 }
 
 /** A warning must not be reported as over because a critical state of the same jobs has replaced it. */

@@ -2,7 +2,7 @@
  * Measures how severe a failure is while its alert is open. A verdict is too noisy for that, because it tries many time
  * windows, and one of them is often low by chance.
  */
-import type { QueueSummary } from '@holdfast/contract';
+import type { QueueSummary, QueueThroughput } from '@holdfast/contract';
 import { type Interval, type Tally, tallyKey } from '../../history/recent-work.js';
 import { MINUTE_MS } from '../../history/slots.js';
 import type { Facts, Scope } from './facts.js';
@@ -54,9 +54,12 @@ async function levelOf(facts: Facts, alert: OpenAlert): Promise<FailureLevel | u
 
 async function talliesBehind(facts: Facts, summary: QueueSummary, { jobName, evidence }: OpenAlert): Promise<Tally[]> {
   if (!evidence?.countsAttempts) return (await talliesOf(facts, summary)).filter(({ name }) => name === jobName);
-  const { fromMs, stepMs, completed, failed } = summary.throughput;
-  const intervals = completed.map((count, index): Interval => [fromMs + index * stepMs, count, failed[index]!, 0]);
-  return [{ intervals: intervals.reverse() }];
+  return [{ intervals: attemptIntervals(summary.throughput) }];
+}
+
+/** The store's count of attempts, in the form of a tally. */
+export function attemptIntervals({ fromMs, stepMs, completed, failed }: QueueThroughput): Interval[] {
+  return completed.map((count, index): Interval => [fromMs + index * stepMs, count, failed[index]!, 0]).reverse();
 }
 
 function levelSince(intervals: readonly Interval[], fromMs: number, outcomesMin = 0): FailureLevel {

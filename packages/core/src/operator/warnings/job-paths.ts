@@ -12,16 +12,18 @@ export interface LinkedJobs {
   readonly name?: string | undefined;
   readonly step?: string | undefined;
   readonly fingerprint?: string;
+  readonly worker?: string;
   /** Omits the jobs that entered the state before this time. */
   readonly sinceMs?: number | undefined;
   /** The example, whose panel opens beside the list. */
   readonly job?: JobId | undefined;
 }
 
-export function jobsPath({ queue, state, job, name, step, fingerprint, sinceMs }: LinkedJobs): string {
+export function jobsPath({ queue, state, job, name, step, fingerprint, worker, sinceMs }: LinkedJobs): string {
   const terms = [
     fingerprint && `cause:${fingerprint}`,
     step && isSelectable(step) && filterToken('step', step),
+    worker && filterToken('worker', worker),
     sinceMs !== undefined && `changed:${new Date(Math.max(0, sinceMs)).toISOString().slice(0, 19)}Z..`,
   ];
   return pagePath('/jobs', { queue, state, job, name, q: terms.filter(Boolean).join(' ') });
@@ -41,6 +43,6 @@ export function currentPath({ kind, path, queue, jobName: name, step }: Alert): 
 }
 
 /** A name such as `page-1` stands for all steps like it, which no filter selects. An address must not leak. */
-function isSelectable(step: string): boolean {
+export function isSelectable(step: string): boolean {
   return generalStep(step) === step && maskAddresses(step) === step && !/<\w+>|\[redacted]/.test(step);
 }

@@ -63,11 +63,11 @@ function warningOf(alert: FiringAlert): Warning {
     incident,
     evidence,
   } = alert;
-  const { isRecovering, summary } = alert;
+  const { isRecovering, summary, beganAtMs } = alert;
   const text = `${isRecovering ? 'Recovering from' : 'Still firing'}: ${alert.text}`;
   const status = isRecovering ? 'The alert is about to clear' : 'The alert is still firing';
   const shown = { text, ...(summary && { summary: { ...summary, impact: `${summary.impact}. ${status}` } }) };
-  const subject = { ...(queue && { queue }), jobName, step, cause: evidence?.cause };
+  const subject = { ...(queue && { queue }), jobName, step, beganAtMs, cause: evidence?.cause };
   return {
     kind: 'firingAlert',
     alertKind,

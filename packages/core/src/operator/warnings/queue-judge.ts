@@ -134,7 +134,7 @@ function withReads(facts: Facts, reads: Map<string, unknown> | undefined): Facts
   const { store, views } = facts;
   return {
     ...facts,
-    store: recorded(store, ['browse', 'entries', 'job', 'limitUsage']),
+    store: recorded(store, ['browse', 'entries', 'findDeadGroups', 'job', 'limitUsage', 'plan']),
     views: { ...views, limits: recorded(views.limits, ['unredactedGroups']) },
   };
 }

@@ -70,7 +70,13 @@ const droppedIds = (agoMs) => ({
 
 it.each([
   [
-    { kind: 'silentWorker', worker: 'shop-a:4100', busy: 2, lastSeenAtMs: NOW - 120_000, path: '/leases' },
+    {
+      kind: 'silentWorker',
+      worker: 'shop-a:4100',
+      busy: 2,
+      lastSeenAtMs: NOW - 120_000,
+      path: '/jobs?state=leased&q=worker%3Ashop-a%3A4100',
+    },
     { workers: [worker(), worker({ waiting: true }), worker({ lastSeenAtMs: NOW - 5000 }), worker({ busy: 0 })] },
   ],
   [

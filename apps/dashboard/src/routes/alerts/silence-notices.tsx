@@ -1,0 +1,39 @@
+import type { AlertSilence } from '@holdfast/contract';
+import { useQuery } from '@tanstack/react-query';
+import { silencesQuery, useSilenceAlert } from '../../api/alerts.js';
+import { Banner } from '../../components/feedback/banner.js';
+import { showToast } from '../../components/feedback/toasts.js';
+import { VisibleText } from '../../components/text/visible-text.js';
+import { visibleText } from '../../format/untrusted-text.js';
+import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { ActionButton } from '../actions/action-button.js';
+import { alertsText as text } from './alerts-text.js';
+
+/** A banner for each silence of a whole queue or of all alerts, during which a new problem notifies nobody. */
+export function SilenceNotices() {
+  const silences = useQuery(silencesQuery(useRefresh(SLOW_REFRESH_MS))).data ?? [];
+  return silences
+    .filter(({ key }) => key === '*' || key.startsWith('queue:'))
+    .map((silence) => <SilenceNotice key={silence.key} silence={silence} />);
+}
+
+function SilenceNotice({ silence: { key, actor, untilMs } }: { readonly silence: AlertSilence }) {
+  const setSilence = useSetSilence(key);
+  const action = (
+    <ActionButton requiredRole="operator" size="small" onAction={() => setSilence(0)}>
+      {text.endSilence}
+    </ActionButton>
+  );
+  return (
+    <Banner tone="caution" title={visibleText(text.silencedScope(key))} action={action}>
+      <VisibleText text={text.silencedBy(actor, untilMs)} />
+    </Banner>
+  );
+}
+
+/** A duration of 0 ends the silence. */
+export function useSetSilence(key: string): (durationMs: number) => void {
+  const { mutate } = useSilenceAlert();
+  const onError = ({ message }: Error) => showToast({ tone: 'failed', text: text.silenceFailed, detail: message });
+  return (durationMs) => mutate({ key, durationMs }, { onError });
+}
