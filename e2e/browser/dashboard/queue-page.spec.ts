@@ -30,7 +30,7 @@ test('a queue has a page with its statistics and actions', { tag: ['@main', '@po
   await expect(jobs).toHaveText([/digest/, /send.*mailbox is full/, /receipt/, /receipt/]);
   for (const name of ['Latency and backlog', 'Job names', 'Workers']) await page.getByRole('heading', { name }).click();
   await expect(region('Latency and backlog')).toContainText('Based on the 2 attempts');
-  await expect(region('Job names').getByRole('row')).toHaveText([/^Name/, /^digest1/, /^receipt02/, /^send0/]);
+  await expect(region('Job names').getByRole('row')).toHaveText([/^Name/, /^digest10/, /^receipt002/, /^send00/]);
   await expect(region('Workers')).toContainText('mailer:1');
   await expect(region('Workers')).not.toContainText('printer:1');
   await expectAccessible(page, 'the page of a queue');

@@ -65,8 +65,13 @@ export interface RecentError {
 
 /** `GET queues/waiting?queue=…`: the queue's ready and scheduled jobs, counted by name. */
 export interface QueueWaitingResponse extends ServerTime {
-  /** Largest first. */
-  readonly names: readonly { readonly name: string; readonly jobs: Total }[];
+  /** Largest first. `jobs` is the sum of the two states, and `scheduled` includes the retrying jobs. */
+  readonly names: readonly {
+    readonly name: string;
+    readonly jobs: Total;
+    readonly ready: Total;
+    readonly scheduled: Total;
+  }[];
   /** The number of waiting jobs that these counts leave out. Absent if they are complete. */
   readonly uncounted?: number;
 }

@@ -1,4 +1,4 @@
-import type { JobId } from '../job.js';
+import type { JobId, Total } from '../job.js';
 import type { ActionOutcome } from '../job-selection.js';
 import type { JobStep } from '../step.js';
 import type { PayloadText, ServerTime } from './shared.js';
@@ -49,7 +49,10 @@ export interface CurrentStep
 export interface QueueStepsResponse extends ServerTime {
   readonly steps: readonly {
     readonly name: string;
+    /** The unfinished jobs that `step:` selects. A job is at each of its parallel steps that wait for a retry. */
     readonly jobs: number;
+    /** The other jobs that `step:` selects, counted among the queue's 200 newest dead jobs. */
+    readonly dead: Total;
     /** Those whose step has failed at least once. */
     readonly failing: number;
     readonly oldest: { readonly jobId: JobId; readonly sinceMs: number };

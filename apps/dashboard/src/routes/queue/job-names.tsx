@@ -1,5 +1,6 @@
 import type { HistoryResponse, QueueStatisticsResponse, QueueWaitingResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { queueStatisticsQuery, queueWaitingQuery } from '../../api/queue-statistics.js';
 import { classNames } from '../../components/class-names.js';
@@ -7,10 +8,11 @@ import table from '../../components/data/table.module.css';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { formatCount, formatTotal } from '../../format/number.js';
+import { formatCount } from '../../format/number.js';
 import { useHistory } from '../../history/use-history.js';
 import { SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { withParams } from '../search-params.js';
+import { JobCount } from './job-count.js';
 import { useFirstRows } from './panel.js';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
@@ -22,7 +24,7 @@ interface Column {
   readonly title: string;
   /** Hidden in narrow windows. */
   readonly optional?: boolean;
-  readonly cell: (name: string) => string | undefined;
+  readonly cell: (name: string) => ReactNode;
 }
 
 export function JobNames({ queue }: { readonly queue: string }) {
@@ -53,12 +55,12 @@ function NameTable({ statistics, waiting }: NameTableProps) {
   const { rows, more } = useFirstRows([...names]);
   if (history === undefined) return null;
   if (names.size === 0) return <SectionBody note={text.empty} />;
-  const columns = [waitingColumn(waiting), ...columnsOf(statistics, history)];
+  const columns = [...waitingColumns(queue, waiting), ...columnsOf(statistics, history)];
   const basis = history.recording ? text.basis : text.sampleBasis(statistics);
   const classOf = ({ optional }: Column) => classNames(table.number, optional && styles.optional);
   return (
     <SectionBody note={waiting.uncounted ? `${basis} ${text.partial(waiting.uncounted)}` : basis}>
-      <table className={classNames(table.table, table.figures)}>
+      <table className={classNames(table.table, table.figures, styles.names)}>
         <thead>
           <tr>
             <th scope="col">{text.columns.name}</th>
@@ -95,12 +97,17 @@ function NameTable({ statistics, waiting }: NameTableProps) {
   );
 }
 
-function waitingColumn({ names, uncounted }: QueueWaitingResponse): Column {
-  const counts = new Map(names.map(({ name, jobs }) => [name, formatTotal(jobs)]));
-  return {
-    title: text.columns.waiting,
-    cell: (name) => counts.get(name) ?? (uncounted || name === '' ? undefined : '0'),
-  };
+/** A list has one state, so each state has a column whose figures link to their jobs. */
+function waitingColumns(queue: string, { names, uncounted }: QueueWaitingResponse): Column[] {
+  const counted = new Map(names.map((row) => [row.name, row]));
+  return (['ready', 'scheduled'] as const).map((state) => ({
+    title: text.columns[state],
+    cell: (name) => {
+      const jobs = counted.get(name)?.[state];
+      if (jobs === undefined) return uncounted || name === '' ? undefined : '0';
+      return <JobCount jobs={jobs} view={{ state, queue, name }} />;
+    },
+  }));
 }
 
 /** With history turned off, there are no counts, and run times come from the sample. */

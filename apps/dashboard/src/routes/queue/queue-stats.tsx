@@ -10,19 +10,23 @@ import { useHistory } from '../../history/use-history.js';
 import { useTimeRange } from '../../history/use-time-range.js';
 import { useFreshness } from '../../live/freshness.js';
 import type { StateChoice } from '../jobs/jobs-view.js';
+import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
 
 const text = queueText.stats;
 
-/** The queue's jobs by state, and its completions in the time range. Each count links to those jobs. */
+/**
+ * The queue's jobs by state, each count with a link to those jobs. The completions in the time range have none, because
+ * retention may have deleted some of those jobs, and kept older ones.
+ */
 export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
   const { counts, oldestReadyAtMs, evictedDead } = queue;
   const history = useHistory(queue.name).data;
   const { range } = useTimeRange();
   const dimmed = useFreshness().kind === 'stale';
   const filter = `queue=${encodeURIComponent(queue.name)}`;
-  const count = (state: StateChoice, value = countIn(queue, state)) => (
-    <Link href={state === 'dead' ? `/dead?${filter}` : `/jobs?state=${state}&${filter}`}>{formatCount(value)}</Link>
+  const count = (state: StateChoice, label = formatCount(countIn(queue, state))) => (
+    <Link href={state === 'dead' ? `/dead?${filter}` : `/jobs?state=${state}&${filter}`}>{label}</Link>
   );
   const oldest =
     oldestReadyAtMs === undefined ? undefined : (
@@ -47,8 +51,13 @@ export function QueueStats({ queue }: { readonly queue: QueueSummary }) {
       ) : (
         <Stat
           label={text.completed}
-          value={hasData(history) ? count('completed', history?.totals.completed) : queueText.noData}
-          note={describeRange(range)}
+          value={history && hasData(history) ? formatCount(history.totals.completed) : queueText.noData}
+          note={
+            <>
+              {describeRange(range)} ·{' '}
+              <span className={styles.retained}>{count('completed', text.retainedJobs(counts.completed))}</span>
+            </>
+          }
         />
       )}
     </StatGroup>

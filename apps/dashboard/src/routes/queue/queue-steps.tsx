@@ -8,7 +8,9 @@ import { TwoLineText } from '../../components/text/two-line-text.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
+import { token } from '../jobs/filter/filter-tokens.js';
 import { stepJobsHref } from '../jobs/filter-hrefs.js';
+import { JobCount } from './job-count.js';
 import { useFirstRows } from './panel.js';
 import styles from './queue.module.css';
 import { queueText } from './queue-text.js';
@@ -40,7 +42,7 @@ export function QueueSteps({ queue }: { readonly queue: string }) {
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ name, jobs, failing, oldest }) => (
+            {rows.map(({ name, jobs, failing, oldest, dead }) => (
               <tr key={name}>
                 <td>
                   <Link href={stepJobsHref(queue, name)} className={styles.name}>
@@ -53,6 +55,9 @@ export function QueueSteps({ queue }: { readonly queue: string }) {
                   <Link href={`${stepJobsHref(queue, name)}&job=${encodeURIComponent(oldest.jobId)}`}>
                     <Age atMs={oldest.sinceMs} />
                   </Link>
+                </td>
+                <td className={table.number}>
+                  <JobCount jobs={dead} view={{ state: 'dead', queue, q: token('step', name) }} />
                 </td>
               </tr>
             ))}

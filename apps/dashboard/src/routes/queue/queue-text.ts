@@ -19,13 +19,13 @@ export const queueText = {
         .slice(0, 3)
         .map(({ name, jobs }) => `${formatCount(jobs)} in ${name}`)
         .join(', '),
-    note: 'The unfinished jobs that are in a step.',
+    note: 'The steps at which jobs are unfinished. A job is counted at each of its parallel steps that is being retried.',
     partialNote: (sampled: number | undefined) =>
       sampled === undefined
         ? 'Only the steps with the most jobs are listed.'
         : `A sample of ${formatCount(sampled)} unfinished jobs that favours the newest. Select a step to search all jobs.`,
     step: 'Step',
-    figures: ['Jobs', 'Failing', 'Oldest'],
+    figures: ['Unfinished', 'Failing', 'Oldest', 'Dead'],
   },
   title: 'Queue',
   loading: 'Loading the queue',
@@ -48,6 +48,7 @@ export const queueText = {
     oldest: 'oldest waiting',
     retrying: 'Retrying',
     retained: 'still retained',
+    retainedJobs: (count: number) => `${formatCount(count)} retained`,
     evicted: (count: number) => `${formatCount(count)} deleted at the limit`,
   },
   errorImpact: ({ dead, retrying, jobName }: RecentError, isPartial: boolean) => {
@@ -101,9 +102,10 @@ export const queueText = {
     partial: (jobs: number) => `The counts are partial: they leave out ${formatNoun(jobs, 'waiting job')}.`,
     columns: {
       name: 'Name',
-      waiting: 'Waiting',
+      ready: 'Ready',
+      scheduled: 'Scheduled or retrying',
       completed: 'Completed',
-      failed: 'Failed',
+      failed: 'Failed attempts',
       p50: 'Run p50',
       p95: 'Run p95',
     },

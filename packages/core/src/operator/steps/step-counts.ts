@@ -16,7 +16,7 @@ import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import type { Writable } from '../../runtime/writable.js';
 import { hasAnySteps } from '../../steps/read-heads.js';
 import { awaitsRetry, type FailingStep, type Head } from '../../steps/storage/step-records.js';
-import { type ListedJob, readProgress, type StepProgress, withStates } from './step-progress.js';
+import { isAtStep, type ListedJob, readProgress, type StepProgress, stepsAt, withStates } from './step-progress.js';
 
 /** Counts jobs by their steps. Stores do not index steps, so this reads a row and a head for each job. */
 
@@ -28,33 +28,47 @@ const STEP_NAMES_MAX = 100;
 export type StepCounts = Omit<QueueStepsResponse, 'serverTimeMs'>;
 
 export async function countByStep(store: JobStore, queue: string): Promise<StepCounts> {
-  const steps = new Map<string, Writable<StepCounts['steps'][number]>>();
+  const steps = new Map<string, Writable<Omit<StepCounts['steps'][number], 'dead'>>>();
   const { jobs, isComplete } = await sampleJobs(store, queue);
-  for (const [jobId, current] of jobs) {
-    if (current === undefined) continue;
-    const { name, startedAtMs: sinceMs, failures } = current;
-    const count = steps.getOrInsertComputed(name, () => ({ name, jobs: 0, failing: 0, oldest: { jobId, sinceMs } }));
-    count.jobs++;
-    if (failures) count.failing++;
-    if (sinceMs <= count.oldest.sinceMs) count.oldest = { jobId, sinceMs };
+  for (const [jobId, progress] of jobs) {
+    for (const { name, startedAtMs: sinceMs, failures } of stepsAt(progress)) {
+      const count = steps.getOrInsertComputed(name, () => ({ name, jobs: 0, failing: 0, oldest: { jobId, sinceMs } }));
+      count.jobs++;
+      if (failures) count.failing++;
+      if (sinceMs <= count.oldest.sinceMs) count.oldest = { jobId, sinceMs };
+    }
   }
   const largest = [...steps.values()].sort((one, other) => other.jobs - one.jobs).slice(0, STEP_NAMES_MAX);
   return {
-    steps: largest,
+    steps: largest.length === 0 ? [] : await withDeadJobs(store, queue, largest),
     isComplete: isComplete && steps.size === largest.length,
     ...(!isComplete && { sampled: jobs.size }),
   };
 }
 
+async function withDeadJobs(
+  store: JobStore,
+  queue: string,
+  steps: readonly Omit<StepCounts['steps'][number], 'dead'>[],
+): Promise<StepCounts['steps']> {
+  const { rows, next } = await store.browse({ queue, state: 'dead' }, { limit: STORE_LIMITS.pageRowsMax });
+  const dead = [...(await readProgress(store, rows)).values()];
+  const relation = next === undefined ? 'exact' : 'atLeast';
+  return steps.map((step) => {
+    const value = dead.filter((progress) => isAtStep(progress, step.name)).length;
+    return { ...step, dead: { value, relation } };
+  });
+}
+
 /**
- * The current steps of a queue's newest unfinished jobs, up to the first page that has none. If that leaves jobs out,
+ * The progress of a queue's newest unfinished jobs, up to the first page that has none. If that leaves jobs out,
  * one page of the store's heads adds others, so that jobs without steps do not hide the few that have some.
  */
 async function sampleJobs(store: JobStore, queue: string) {
-  const jobs = new Map<JobId, StepProgress['current']>();
+  const jobs = new Map<JobId, StepProgress | undefined>();
   const add = async (rows: readonly ListedJob[]): Promise<boolean> => {
     const progress = await readProgress(store, rows);
-    for (const { id } of rows) jobs.set(id, progress.get(id)?.current);
+    for (const { id } of rows) jobs.set(id, progress.get(id));
     return progress.size > 0;
   };
   let isComplete = true;

@@ -45,10 +45,14 @@ export function isInWait({ state }: ListedJob, progress: StepProgress | undefine
   return state === 'scheduled' && progress?.current?.state === 'waiting' && !hasCallback(progress.current);
 }
 
-/** A job is at each of its parallel steps that wait for a retry. */
+/** A job is at its current step, and at each of its parallel steps that wait for a retry. */
+export function stepsAt(progress: StepProgress | undefined): StepRecord[] {
+  const isAt = (step: StepRecord) => step === progress?.current || (step.state === 'waiting' && hasCallback(step));
+  return progress?.unfinished.filter(isAt) ?? [];
+}
+
 export function isAtStep(progress: StepProgress | undefined, name: string): boolean {
-  const isRetried = (step: StepRecord): boolean => step.name === name && step.state === 'waiting' && hasCallback(step);
-  return progress !== undefined && (progress.current?.name === name || progress.unfinished.some(isRetried));
+  return stepsAt(progress).some((step) => step.name === name);
 }
 
 /** Defines `state:retrying`. A step's retry uses no attempt of its job, so stores do not know of it. */

@@ -19,8 +19,8 @@ async function setUp() {
 
 const exactly = (value: number) => ({ value, relation: 'exact' });
 const ALL = [
-  { name: 'newsletter', jobs: exactly(503) },
-  { name: 'reminder', jobs: exactly(400) },
+  { name: 'newsletter', jobs: exactly(503), ready: exactly(3), scheduled: exactly(500) },
+  { name: 'reminder', jobs: exactly(400), ready: exactly(200), scheduled: exactly(200) },
 ];
 
 it('counts a name that newer jobs hide', async () => {

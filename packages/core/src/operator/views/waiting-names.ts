@@ -25,15 +25,14 @@ export async function countWaitingNames(
   if (states.length === 0) return { names: [] };
   const candidates = [...new Set([...(await newestNames(store, queue.name, states)), ...(await knownNames())])];
   const untilMs = clock.monotonicMs() + COUNTING_MS;
-  const names: { name: string; jobs: Total }[] = [];
+  const names: WaitingNames['names'][number][] = [];
   // One at a time, to leave a database's connections to the workers.
   for (const name of candidates.slice(0, NAMES_MAX)) {
-    let jobs: Total = { value: 0, relation: 'exact' };
-    for (const state of states) {
-      const { value, relation } = await countOf(store, queue, state, name);
-      jobs = { value: jobs.value + value, relation: relation === 'exact' ? jobs.relation : relation };
-    }
-    if (jobs.value > 0) names.push({ name, jobs });
+    const ready = await countOf(store, queue, 'ready', name);
+    const scheduled = await countOf(store, queue, 'scheduled', name);
+    const relation = ready.relation === 'exact' ? scheduled.relation : ready.relation;
+    const jobs = { value: ready.value + scheduled.value, relation };
+    if (jobs.value > 0) names.push({ name, jobs, ready, scheduled });
     if (clock.monotonicMs() >= untilMs) break;
   }
   names.sort((one, other) => other.jobs.value - one.jobs.value);
@@ -56,6 +55,7 @@ async function newestNames(store: JobStore, queue: string, states: readonly Wait
 
 /** A list's total is cheap, but a database stops counting it early. */
 async function countOf(store: JobStore, queue: QueueSummary, state: WaitingState, name: string): Promise<Total> {
+  if (queue.counts[state] === 0) return { value: 0, relation: 'exact' };
   const filter = { queue: queue.name, state, name };
   const { total } = await store.browse(filter, { limit: 1 });
   if (total.relation === 'exact' || queue.counts[state] > EXACT_JOBS_MAX) return total;
