@@ -60,7 +60,8 @@ it('groups the retrying jobs by error, and lists what runs next', async () => {
   await store.fail(leased.map(({ id, token }, index) => ({ id, token, error: error(index), ...retry })));
   await store.close();
 
-  const { out } = await holdfast(['jobs', directory, 'post', '--by-error']);
+  const { out, err } = await holdfast(['jobs', directory, 'post', '--by-error']);
+  expect(err).toContain('use it together with FILTER');
   const [, filter = ''] = /^ +2 +post +\S+Z +(cause:\S+) +Error: Relay \d is down$/m.exec(out) ?? [];
   expect((await json('jobs', directory, filter)).jobs).toHaveLength(2);
   expect((await json('jobs', directory, 'retrying', 'post')).jobs).toHaveLength(2);

@@ -38,6 +38,8 @@ export async function listRetryGroups(
   if (command.json) out.jsonLines({ groups, hasMore: others > 0 });
   else if (groups.length === 0) err.line('No retrying job matches.');
   else for (const line of tableLines(COLUMNS, groups)) out.line(line);
+  if (groups.length > 0 && command.filter.length > 0 && !command.json)
+    err.line('JOBS counts only the jobs that match your filter. To select them, use it together with FILTER.');
   if (others > 0 && !command.json)
     err.line(`Not shown: the errors of ${counted(others, 'job')}. Use --limit to see more.`);
   return EXIT.ok;
