@@ -49,7 +49,7 @@ test('Scheduled and Retrying share no job, except in a filter that asks for both
   await expect(rows).toHaveText([/reminder/, /reminder/]);
 
   await page.goto(`${app.url}jobs?state=scheduled&sort=due`);
-  await expect(states.and(page.locator('[aria-current]'))).toHaveText(['Scheduled 2', 'Retrying 4']);
+  await expect(states.and(page.locator('[aria-current]'))).toHaveText(['Scheduled', 'Retrying']);
   await expect(rows).toHaveText([...Array(4).fill(/confirmation|invoice/), /reminder/, /reminder/]);
   await page.getByRole('checkbox', { name: 'Select all jobs of this page' }).check();
   await page.getByRole('button', { name: 'Run 6 jobs now' }).click();

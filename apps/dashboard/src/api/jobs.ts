@@ -1,4 +1,5 @@
 import type { JobResponse, JobsQuery, JobsResponse } from '@holdfast/contract';
+import { byDueTime } from '@holdfast/contract/internal/filter';
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from '@tanstack/react-query';
 import type { RefreshOptions } from '../live/refresh.js';
 import type { QueryParameters } from '../mount.js';
@@ -29,7 +30,7 @@ export const SCAN_ONCE = {
       : shouldRetry(failures, error),
 } as const;
 
-export type JobsFilter = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview'>;
+export type JobsFilter = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview' | 'dueAfter'>;
 type Row = JobsResponse['rows'][number];
 
 /** While the next page loads, the previous page stays visible, unless the filter has changed. */
@@ -37,7 +38,7 @@ export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refres
   const filterKey = { ...filter };
   return queryOptions({
     queryKey: ['jobs', filterKey, cursor],
-    queryFn: ({ signal }) => getJobs({ ...filterKey, limit: PAGE_ROWS, cursor }, signal),
+    queryFn: ({ signal }) => getJobs({ ...filterKey, ...firstBatch(filter, cursor) }, signal),
     placeholderData: (previous, previousQuery) =>
       JSON.stringify(previousQuery?.queryKey[1]) === JSON.stringify(filterKey) ? keepPreviousData(previous) : undefined,
     ...refresh,
@@ -45,9 +46,15 @@ export function jobsQuery(filter: JobsFilter, cursor: string | undefined, refres
 }
 
 interface BatchParameters {
-  readonly cursor: string | undefined;
+  readonly cursor?: string | undefined;
   readonly limit: number;
   readonly durationMinMs?: number | undefined;
+  readonly dueAfter?: string | undefined;
+}
+
+/** In the order by due time, a page's cursor is the job before it. An extra row shows whether another page follows. */
+function firstBatch({ sort }: JobsFilter, cursor: string | undefined): BatchParameters {
+  return sort === 'due' ? { dueAfter: cursor, limit: PAGE_ROWS + 1 } : { cursor, limit: PAGE_ROWS };
 }
 
 /** The requests that together fill one page of search results. Changing `run` restarts the search. */
@@ -55,10 +62,10 @@ export function jobSearchQuery(filter: JobsFilter, cursor: string | undefined, r
   return infiniteQueryOptions({
     queryKey: ['jobSearch', filter, cursor, run],
     queryFn: ({ pageParam, signal }) => getJobs({ ...filter, ...pageParam, scanMax: SEARCH_SCAN_MAX }, signal),
-    initialPageParam: { cursor, limit: PAGE_ROWS } as BatchParameters,
+    initialPageParam: firstBatch(filter, cursor),
     getNextPageParam: ({ rows, next }, batches, { limit }): BatchParameters | undefined => {
       if (next === undefined) return undefined;
-      if (filter.sort === 'due') return { cursor: next, limit };
+      if (filter.sort === 'due') return { ...firstBatch(filter, cursor), cursor: next };
       if (filter.sort !== 'slowest')
         return rows.length < limit ? { cursor: next, limit: limit - rows.length } : undefined;
       // Only a job that is at least as slow as the last row can still enter the page.
@@ -72,7 +79,7 @@ export type JobSort = keyof typeof ORDERS;
 
 const ORDERS = {
   slowest: (one: Row, other: Row) => (other.durationMs ?? 0) - (one.durationMs ?? 0),
-  due: (one: Row, other: Row) => one.runAtMs - other.runAtMs || one.enqueuedAtMs - other.enqueuedAtMs,
+  due: byDueTime,
 };
 
 /**
@@ -81,7 +88,7 @@ const ORDERS = {
  */
 export function firstOf(batches: readonly JobsResponse[], sort: JobSort): JobsResponse['rows'] {
   const latest = new Map(batches.flatMap(({ rows }) => rows).map((row) => [row.id, row]));
-  return [...latest.values()].sort(ORDERS[sort]).slice(0, PAGE_ROWS);
+  return [...latest.values()].sort(ORDERS[sort]).slice(0, firstBatch({ sort }, undefined).limit);
 }
 
 /** Whether the server stopped before it had filled the page or checked every job. */

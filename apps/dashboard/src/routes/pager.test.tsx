@@ -67,14 +67,18 @@ function servePages({ path, respond }: PagedList, empty?: number): void {
 
 function show(list: PagedList, empty?: number): void {
   servePages(list, empty);
-  window.history.replaceState(null, '', list.at);
+  showAt(list.at, list.page);
+}
+
+function showAt(address: string, page: ReactNode): void {
+  window.history.replaceState(null, '', address);
   const client = new QueryClient({
     defaultOptions: { queries: { retry: false, staleTime: Number.POSITIVE_INFINITY } },
   });
   render(
     <QueryClientProvider client={client}>
       <TooltipProvider>
-        <Router>{list.page}</Router>
+        <Router>{page}</Router>
       </TooltipProvider>
     </QueryClientProvider>,
   );
@@ -107,6 +111,41 @@ it.each(LISTS)('advances one page even if Next is clicked repeatedly while loadi
   await userEvent.click(button(PREVIOUS));
   await screen.findByText('first');
   expect([cursor(), button(PREVIOUS).getAttribute('aria-disabled')]).toEqual([null, 'true']);
+});
+
+/** Serves 131 scheduled jobs. As on a real server, `upcoming` is a search, which does not count its matches. */
+function showScheduled(address: string) {
+  const all = Array.from({ length: 131 }, (_, index) => deadJob({ id: `abcde-${100 + index}`, state: 'scheduled' }));
+  vi.stubGlobal('fetch', async ({ pathname, searchParams }: URL) => {
+    const { cursor, dueAfter, limit, sort } = Object.fromEntries(searchParams);
+    const from = all.findIndex(({ id, runAtMs }) => id === cursor || `${runAtMs}:${id}` === dueAfter) + 1;
+    const rows = all.slice(from, from + Number(limit));
+    const next = sort === undefined && rows.at(-1) !== all.at(-1) ? rows.at(-1)?.id : undefined;
+    const total = sort ? { value: 131, relation: 'exact' } : { value: rows.length, relation: 'atLeast' };
+    const body = {
+      jobs: {
+        rows,
+        next,
+        total,
+        scan: { scanned: 50, exhausted: !next },
+        filter: { state: 'scheduled', upcoming: true },
+      },
+      overview: { totals: { counts: { scheduled: 131 }, retrying: 0 } },
+    }[pathname.split('/').at(-1)];
+    return Response.json({ serverTimeMs: 0, ...body }, { status: body ? 200 : 404 });
+  });
+  showAt(address, <JobsPage />);
+}
+
+it.each(['?state=upcoming', '?state=upcoming&sort=due'])('gives the position in the list %s', async (search) => {
+  showScheduled(`/jobs${search}`);
+  for (const position of ['1–50 of 131', '51–100 of 131']) {
+    await screen.findByText(position);
+    await userEvent.click(screen.getByText('Next'));
+  }
+  await screen.findByText('101–131 of 131');
+  expect(document.querySelector('tr[data-row]').dataset.row).toBe('abcde-200');
+  expect(screen.getByText('Next').getAttribute('aria-disabled')).toBe('true');
 });
 
 it('keeps focus on Next on the last page', async () => {

@@ -37,7 +37,7 @@ export function Pager({ pages, rows, pageRows, next, total, scan }: PagerProps) 
   const position =
     before === undefined || rows === 0
       ? pagerText.count(rows, formatTotal(total))
-      : pagerText.range(before + 1, before + rows, formatTotal(total));
+      : pagerText.range(before + 1, before + rows, formatTotal(includingPages(total, before + rows)));
   const shown = scan === undefined ? position : pagerText.scanned(rows, scan);
   return (
     <nav className={styles.pager} aria-label={pagerText.label}>
@@ -46,6 +46,11 @@ export function Pager({ pages, rows, pageRows, next, total, scan }: PagerProps) 
       <NextButton pages={pages} next={next} />
     </nav>
   );
+}
+
+/** A lower bound may count only the current page. */
+function includingPages(total: Total, listed: number): Total {
+  return total.relation === 'exact' ? total : { ...total, value: Math.max(total.value, listed) };
 }
 
 interface PreviousButtonProps {

@@ -2,6 +2,7 @@
 
 /** The filter language and the texts that the dashboard, the admin API and the CLI share. They run in browsers too. */
 export { cancellationOf, cancellationText, STEPS_ACTOR } from '../cancellation.js';
+export { byDueTime, type DuePosition, formatDuePosition, parseDuePosition } from '../due-order.js';
 export { formatDuration } from '../format-duration.js';
 export { detailTexts, endText, LAST_CHANCE_TEXT, LEVEL_TEXTS } from '../job-sentences.js';
 export { retryLimitOf } from '../retry-limits.js';

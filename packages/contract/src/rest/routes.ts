@@ -85,6 +85,8 @@ export interface JobsQuery extends Omit<JobFilter, 'payload'> {
    * `due` works in the same way for the scheduled jobs that are due first.
    */
   readonly sort?: 'newest' | 'slowest' | 'due';
+  /** With `sort=due`, requests the next page: the `runAtMs` and `id` of the last job so far, joined by a colon. */
+  readonly dueAfter?: string;
   readonly payloadPath?: string;
   readonly payloadValue?: string;
   /** Only jobs enqueued at least this long ago, by the server's clock. */

@@ -1,10 +1,19 @@
 import type { JobsResponse } from '@holdfast/contract';
+import { formatDuePosition } from '@holdfast/contract/internal/filter';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
-import { firstOf, isUnfinished, type JobSort, type JobsFilter, jobSearchQuery, jobsQuery } from '../../api/jobs.js';
+import {
+  firstOf,
+  isUnfinished,
+  type JobSort,
+  type JobsFilter,
+  jobSearchQuery,
+  jobsQuery,
+  PAGE_ROWS,
+} from '../../api/jobs.js';
 import type { RefreshOptions } from '../../live/refresh.js';
 import { type Scan, useScan } from './use-scan.js';
 
-/** A search that needs more than one request to fill a page, or a search for the slowest jobs. */
+/** A search that needs more than one request to fill a page, or a sorted search. */
 export interface LongSearch extends Scan {
   /** Everything found so far, as one page. */
   readonly response: JobsResponse;
@@ -37,6 +46,14 @@ function joined(batches: readonly JobsResponse[], isFirstPage: boolean, sort: Jo
   const rows = sort ? firstOf(batches, sort) : batches.flatMap((batch) => batch.rows);
   const scanned = batches.reduce((sum, { scan }) => sum + (scan?.scanned ?? 0), 0);
   const exhausted = last.next === undefined;
-  const total = { value: rows.length, relation: isFirstPage && exhausted ? 'exact' : 'atLeast' } as const;
+  const value = sort === 'due' ? batches.reduce((sum, { total }) => sum + total.value, 0) : rows.length;
+  const total = { value, relation: isFirstPage && exhausted && sort !== 'due' ? 'exact' : 'atLeast' } as const;
   return { ...(sort ? batches[0]! : last), rows, total, scan: { ...batches[0]?.scan, scanned, exhausted } };
+}
+
+/** The jobs that are due first, as an ordinary page. It has no `next` during the scan, because that could skip jobs. */
+export function duePage({ rows: found, next: _next, scan, ...rest }: JobsResponse): JobsResponse {
+  const rows = found.slice(0, PAGE_ROWS);
+  if (scan?.exhausted === false) return { ...rest, rows, scan };
+  return { ...rest, rows, ...(found.length > PAGE_ROWS && { next: formatDuePosition(rows.at(-1)!) }) };
 }

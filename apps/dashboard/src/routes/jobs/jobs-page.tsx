@@ -1,3 +1,4 @@
+import type { JobsResponse } from '@holdfast/contract';
 import { useRef } from 'react';
 import { Link, useLocation, useSearch } from 'wouter';
 import type { JobsFilter } from '../../api/jobs.js';
@@ -18,12 +19,13 @@ import { Facets } from './facets/facets.js';
 import { useFacets } from './facets/use-facets.js';
 import { FilterBar } from './filter/filter-bar.js';
 import { summaryOf } from './filter/filter-summary.js';
-import { type JobSearch, type LongSearch, useJobSearch } from './job-search.js';
+import { duePage, type JobSearch, type LongSearch, useJobSearch } from './job-search.js';
 import styles from './jobs-page.module.css';
 import { jobsText } from './jobs-text.js';
 import {
   filterText,
   formatJobsView,
+  isSearch,
   type JobsView,
   parseJobsView,
   stateFilter,
@@ -47,12 +49,12 @@ export default function JobsPage() {
   const [path, navigate] = useLocation();
   const view = parseJobsView(useSearch());
   const query = jobsFilterOf(view);
-  const isSearch = view.q !== undefined || query.retrying || view.sort;
-  // A sorted list is one page. The list is read beside the groups too, for the filter as the server parses it.
+  const mayScan = view.q !== undefined || query.retrying || view.sort;
+  // The slowest jobs are one page. The list is read beside the groups too, for the filter as the server parses it.
   const found = useJobSearch(
     { ...query, ...(view.sort && { sort: view.sort }) },
-    view.sort ? undefined : view.cursor,
-    useRefresh(isSearch ? SEARCH_REFRESH_MS : SLOW_REFRESH_MS),
+    view.sort === 'slowest' ? undefined : view.cursor,
+    useRefresh(mayScan ? SEARCH_REFRESH_MS : SLOW_REFRESH_MS),
   );
   const problem = filterProblemOf(found.first.error);
   const filter = problem === undefined ? found.first.data?.filter : undefined;
@@ -127,19 +129,19 @@ function Results({ view, query, count, first, search }: ResultsProps) {
       {search !== undefined && <SearchProgress search={search} />}
       <QueryBoundary key={filterKey} query={first} loading={<Skeleton rows={12} label={jobsText.loading} />}>
         {(firstResponse) => {
-          const response = search?.response ?? firstResponse;
-          const { filter, total } = response;
-          const isCounted = total.relation === 'atLeast' && !isSorted && count !== undefined && count > total.value;
+          const found = search?.response ?? firstResponse;
+          const response = view.sort === 'due' ? duePage(found) : countedPage(found, count);
+          const { filter } = response;
           return (
             <SelectableJobs
-              response={isCounted ? { ...response, total: { value: count, relation: 'exact' } } : response}
+              response={response}
               filterKey={filterKey}
               revision={search?.response.scan?.scanned}
               state={filter?.state ?? query.state}
-              // An action on the filter would reach more jobs than the first ones, which are all that is listed.
+              // An action on the filter would also reach the jobs that this order leaves out.
               matching={isSorted ? undefined : filter && (() => filter)}
               label={jobsText.title}
-              pages={isSorted ? undefined : withLoadingState(pagination, first.isPlaceholderData)}
+              pages={isSlowest ? undefined : withLoadingState(pagination, first.isPlaceholderData)}
               bySlowest={{ isSorted: isSlowest, href: sortHref }}
               empty={<NoJobs view={view} search={search} warnings={response.warnings} />}
             />
@@ -148,6 +150,14 @@ function Results({ view, query, count, first, search }: ResultsProps) {
       </QueryBoundary>
     </>
   );
+}
+
+/** The server finds Scheduled and Retrying by a search, but their pager is that of any other state. */
+function countedPage(response: JobsResponse, count: number | undefined): JobsResponse {
+  if (isSearch(response.filter ?? {})) return response;
+  const { scan: _scan, ...page } = response;
+  const isCounted = page.total.relation === 'atLeast' && count !== undefined && count >= page.total.value;
+  return isCounted ? { ...page, total: { value: count, relation: 'exact' } } : page;
 }
 
 interface NoJobsProps {

@@ -86,7 +86,7 @@ function retryKind(view: JobsView, filter: JobFilter): GroupKind<Group> {
     hrefOf({ fingerprint }) {
       // In front, where it cannot become part of a phrase.
       const q = `${token('cause', fingerprint)} ${view.q ?? ''}`.trim();
-      return `/jobs${formatJobsView(withFilter(view, { q, view: undefined }))}`;
+      return `/jobs${formatJobsView(withFilter(view, { q, view: undefined, sort: undefined }))}`;
     },
   };
 }

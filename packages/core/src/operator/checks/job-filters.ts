@@ -5,7 +5,7 @@ import { OperatorError } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { EnqueueTargets } from './enqueue-targets.js';
 
-export type FilterQuery = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview' | 'sort'>;
+export type FilterQuery = Omit<JobsQuery, 'limit' | 'cursor' | 'scanMax' | 'preview' | 'sort' | 'dueAfter'>;
 
 /** Builds a validated filter from search parameters. Run it on the store that `withFullSearch` returns. */
 export class JobFilters {

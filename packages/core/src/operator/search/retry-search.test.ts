@@ -1,4 +1,5 @@
 import { storeView } from '@holdfast/contract/internal';
+import { byDueTime, formatDuePosition } from '@holdfast/contract/internal/filter';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stepFixture } from '../../../test/steps/step-fixture.js';
 import { Operator } from '../start-operator.js';
@@ -170,7 +171,7 @@ function withHints(store) {
       const first = await store.browse(filter, { ...page, limit: 150 });
       const last = first.next ? await store.browse(filter, { ...page, limit: 150, cursor: first.next }) : undefined;
       const rows = [...first.rows, ...(last?.rows ?? [])].filter(({ attempts }) => !(unattempted && attempts > 0));
-      return { ...(last ?? first), rows: rows.sort((one, other) => one.runAtMs - other.runAtMs).slice(0, page.limit) };
+      return { ...(last ?? first), rows: rows.sort(byDueTime).slice(0, page.limit) };
     },
   });
 }
@@ -188,6 +189,25 @@ describe.each([
     expect(await names({ sort: 'due', q: 'retrying' })).toEqual(retrying);
     expect(await names({ sort: 'due', q: 'error:mailbox' })).toEqual(retrying.slice(1));
     expect(await names({ sort: 'due', state: 'dead' })).toEqual([]);
+  });
+
+  it('lists every job once, page by page, although many are due together', async () => {
+    const { add, views } = setUp(wrap);
+    const [late, early] = [
+      await add('late', Array(280).fill(''), DAY_MS),
+      await add('early', Array(240).fill(''), 9000),
+    ];
+    const retrying = [...(await add('plain', Array(70).fill('Down'))), ...(await add('step', Array(70).fill('Down')))];
+    const listAll = async (query, dueAfter?) => {
+      const { rows } = await views.jobs.list({ ...query, sort: 'due', limit: 60, dueAfter });
+      if (rows.length === 0) return [];
+      return [...rows.map(({ id }) => id), ...(await listAll(query, formatDuePosition(rows.at(-1))))];
+    };
+    expect(await listAll({})).toEqual([...early, ...retrying, ...late]);
+    expect(await listAll({ upcoming: true })).toEqual([...early, ...late]);
+    expect(await listAll({ retrying: true })).toEqual(retrying);
+    expect((await views.jobs.list({ sort: 'due', name: 'plain' })).total).toEqual({ value: 70, relation: 'exact' });
+    await expect(listAll({}, 'tomorrow')).rejects.toThrow("dueAfter must be a job's runAtMs and id");
   });
 
   it('finds a retrying step behind hundreds of jobs that are due earlier', async () => {

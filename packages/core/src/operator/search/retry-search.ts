@@ -22,8 +22,7 @@ export function withRetrySearch(store: JobStore): JobStore {
   const browse: JobStore['browse'] = (filter, page) => {
     const { errorFingerprint, ...others } = filter;
     if (filter.upcoming) return browseUpcoming(view, filter, page);
-    if (!isRetryFingerprint(errorFingerprint))
-      return filter.retrying && page.dueFirst ? browseRetries(store, filter, page) : store.browse(filter, page);
+    if (!isRetryFingerprint(errorFingerprint)) return store.browse(filter, page);
     const narrow = async (rows: readonly JobRow[]): Promise<JobRow[]> => {
       const fingerprints = await retryFingerprints(store, rows);
       return rows.filter((_, index) => fingerprints[index] === errorFingerprint);

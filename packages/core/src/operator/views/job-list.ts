@@ -1,11 +1,13 @@
-import type { Clock, JobFilter, JobStore, JobsQuery, JobsResponse, Page, PageRequest } from '@holdfast/contract';
+import type { Clock, JobFilter, JobStore, JobsQuery, JobsResponse, Page } from '@holdfast/contract';
 import { filtersByDuration, STORE_LIMITS } from '@holdfast/contract/internal';
+import { type DuePosition, parseDuePosition } from '@holdfast/contract/internal/filter';
 import type { JobFilters } from '../checks/job-filters.js';
 import type { SimilarNames } from '../checks/similar-names.js';
+import { OperatorError } from '../operator-error.js';
 import { PREVIEWED_BYTES_MAX, type RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
 import { type BoundedSearch, boundedSearch } from '../search/bounded-search.js';
-import { dueJobs } from '../search/due-jobs.js';
+import { type DueRequest, dueJobs } from '../search/due-jobs.js';
 import { type TimedRow, timedRows } from '../search/duration-search.js';
 import { slowestJobs } from '../search/slowest-jobs.js';
 import { withSteps } from '../steps/step-progress.js';
@@ -39,13 +41,14 @@ export async function listJobs(
   signal?: AbortSignal,
 ): Promise<Omit<JobsResponse, 'serverTimeMs'>> {
   const { store, filters, names, clock } = parts;
-  const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort = 'newest', ...wanted } = query;
+  const { limit = PAGE_ROWS_DEFAULT, cursor, scanMax, preview = false, sort = 'newest', dueAfter, ...wanted } = query;
   const filter = { ...IMPLIED_BY_SORT[sort], ...(await filters.fromQuery(wanted)) };
   const page = {
     limit,
     ...(cursor === undefined ? {} : { cursor }),
     ...(sort !== 'newest' && { scanMax: STORE_LIMITS.pageScanMax }),
     ...(scanMax === undefined ? {} : { scanMax }),
+    ...(dueAfter !== undefined && { after: duePositionOf(dueAfter, sort) }),
     ...(preview ? { withPayload: true, payloadBytesMax: PREVIEWED_BYTES_MAX } : {}),
   };
   const found = await findJobs(parts, boundedSearch(parts, filter, signal), filter, sort, page, preview);
@@ -54,12 +57,22 @@ export async function listJobs(
   return { ...found, rows, filter, ...(warnings.length > 0 && { warnings }) };
 }
 
+function duePositionOf(dueAfter: string, sort: Sort): DuePosition {
+  const position = parseDuePosition(dueAfter);
+  if (position !== undefined && sort === 'due') return position;
+  const detail =
+    position === undefined
+      ? `dueAfter must be a job's runAtMs and id, joined by a colon, but received ${JSON.stringify(dueAfter)}.`
+      : `dueAfter requires sort=due, but the order is ${sort}.`;
+  throw new OperatorError('FILTER_INVALID', detail, 'dueAfter');
+}
+
 async function findJobs(
   { store, clock }: JobListParts,
   { searchable, isOver }: BoundedSearch,
   filter: JobFilter,
   sort: Sort,
-  page: PageRequest,
+  page: DueRequest,
   preview: boolean,
 ): Promise<Page<TimedRow>> {
   if (sort === 'slowest') return slowestJobs(searchable, filter, page, clock.now(), isOver);

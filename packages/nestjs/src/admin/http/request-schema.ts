@@ -170,6 +170,10 @@ export const JOBS_QUERY = FILTER_QUERY.safeExtend({
     'The order of the rows. `slowest` lists the jobs that have a `durationMs`, and gives running jobs the time for ' +
       'which they have run. `due` lists only scheduled jobs that are not suspended. Default: `newest`.',
   ),
+  dueAfter: optional(
+    text(NAME_LENGTH_MAX),
+    'With `sort=due`, lists the jobs that follow this one: its `runAtMs` and its `id`, joined by a colon.',
+  ),
   scanMax: numberParameter(
     1,
     STORE_LIMITS.pageScanMax,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import type { JobsQuery } from '@holdfast/contract';
+import { byDueTime, formatDuePosition } from '@holdfast/contract/internal/filter';
 import { Operator } from '@holdfast/core/internal/operator';
 import type { Cluster } from '../cluster.js';
 import type { Feature } from '../feature.js';
@@ -31,9 +32,9 @@ export function errorGroups(cluster: Cluster): Feature {
     const { groups } = await views.retries.list({});
     const grouped = await Promise.all(groups.map(({ fingerprint }) => list({ errorFingerprint: fingerprint })));
     const [upcoming, due] = [await list({ upcoming: true }), await list({ sort: 'due', limit: 3 })];
+    const dueLater = due.length === 0 ? [] : await list({ sort: 'due', dueAfter: formatDuePosition(due.at(-1)!) });
     if (!isDeepStrictEqual(await list({ state: 'scheduled' }), scheduled)) return;
     const idsOf = (rows: typeof scheduled) => rows.map(({ id }) => id).sort();
-    const dueTimes = (rows: typeof scheduled) => rows.flatMap(({ suspended, runAtMs }) => (suspended ? [] : runAtMs));
     assert.deepEqual(
       grouped.map(({ length }) => length),
       groups.map(({ count }) => count),
@@ -50,11 +51,9 @@ export function errorGroups(cluster: Cluster): Feature {
       'The upcoming jobs are not the rest.',
     );
     assert.deepEqual(
-      dueTimes(due),
-      dueTimes(scheduled)
-        .sort((one, other) => one - other)
-        .slice(0, 3),
-      'Other jobs are due first.',
+      [...due, ...dueLater],
+      scheduled.filter(({ suspended }) => !suspended).sort(byDueTime),
+      'The pages by due time have other jobs.',
     );
   }
 

@@ -43,7 +43,7 @@ const BOTH_SCHEDULED = { label: jobsText.state.scheduled, values: ['upcoming', '
 
 /**
  * The states, queues and job names to choose from. Stores count jobs only by queue and state, so any other condition
- * hides the counts.
+ * hides the counts. So does a sort, which leaves out the jobs that have no duration or due time.
  * @param filter as the server parsed it, or `undefined` while it is loading or invalid
  */
 export function useFacets(view: JobsView, filter: JobFilter | undefined) {
@@ -53,7 +53,8 @@ export function useFacets(view: JobsView, filter: JobFilter | undefined) {
   const query = facetsQuery({ ...stateFilter(state), ...(queue && { queue }) }, useRefresh(FAST_REFRESH_MS));
   const { data } = useQuery({ ...query, placeholderData: keepPreviousData });
   const { queues = [], names = [] } = data ?? {};
-  const isCounted = name === undefined && (view.q === undefined || (filter !== undefined && !isSearch(filter)));
+  const isPlain = view.q === undefined || (filter !== undefined && !isSearch(filter));
+  const isCounted = isPlain && name === undefined && view.sort === undefined;
   const ofQueue = useCounts(queue);
   const byState = isCounted ? ofQueue : undefined;
   const known: KnownNames = {

@@ -94,7 +94,7 @@ type Paged = Pick<JobListProps, 'response' | 'pages'>;
 
 function NoRows({ response, pages, empty }: Paged & Pick<JobListProps, 'empty'>) {
   const isLater = pages?.cursor !== undefined;
-  const isEnd = isLater && response.next === undefined;
+  const isEnd = isLater && response.next === undefined && response.scan?.exhausted !== false;
   return (
     <>
       <div className={table.frame}>{isEnd ? <EmptyState title={pagerText.emptyPage} /> : empty}</div>

@@ -1,5 +1,6 @@
 import type { JobFilter, JobRow, NewJob, PageRequest } from '@holdfast/contract';
 import { readPages } from '@holdfast/contract/internal';
+import { byDueTime } from '@holdfast/contract/internal/filter';
 import { expect } from 'vitest';
 import type { TestGroup } from '../../fixture.js';
 import { type Fixture, present } from '../../fixture.js';
@@ -154,6 +155,20 @@ export const optionalSearchRules: TestGroup = {
       expect((await list({}, { dueFirst: true, unattempted: true, scanMax })).slice(0, 2)).toEqual([first, second]);
       expect(await list({ attemptsMin: 1 }, { dueFirst: true, scanMax })).toEqual([retrying.id]);
     }
+  },
+
+  async 'prefers the older jobs among those that are due together'(fixture) {
+    const jobs = await fixture.enqueue(...Array(40).fill({ runAtMs: Date.UTC(2090, 0) }));
+    const rows: JobRow[] = [];
+    const read = (page: PageRequest) =>
+      fixture.store.browse({ state: 'scheduled' }, { ...page, limit: 3, dueFirst: true });
+    for await (const page of readPages(read)) rows.push(...page.rows);
+    expect(
+      rows
+        .sort(byDueTime)
+        .slice(0, 3)
+        .map(({ id }) => id),
+    ).toEqual(jobs.slice(0, 3).map(({ id }) => id));
   },
 
   async 'reads several jobs as it reads each one'(fixture) {
