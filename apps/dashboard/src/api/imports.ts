@@ -6,6 +6,9 @@ import { postJobFile } from './http.js';
 /** The largest file that the server accepts. */
 export const IMPORT_BYTES_MAX = 32 * 1024 * 1024;
 
+/** Like a bulk plan, a preview is not fetched again after every action. */
+const PREVIEW_KEY = ['plan', 'import'];
+
 export interface ImportChoices {
   /** Empty for the queue of each line. */
   readonly queue: string;
@@ -25,7 +28,7 @@ interface ImportRequest extends ImportChoices {
  */
 export function importPreviewQuery(file: File | undefined, fileId: number, choices: ImportChoices) {
   return queryOptions({
-    queryKey: ['plan', 'import', fileId, choices],
+    queryKey: [...PREVIEW_KEY, fileId, choices],
     queryFn:
       file === undefined
         ? skipToken
@@ -47,6 +50,8 @@ export function useImport() {
   return useMutation({
     mutationFn: ({ bytes, reason, ...choices }: ImportRequest) =>
       postJobFile<ImportResponse>(['import'], { ...parametersOf(choices), reason }, bytes),
+    // The import may have stored some or all of the jobs, which a new preview shows.
+    onError: () => void client.invalidateQueries({ queryKey: PREVIEW_KEY }),
     onSettled: () => invalidateAfterAction(client),
   });
 }

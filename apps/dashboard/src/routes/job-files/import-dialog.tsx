@@ -4,6 +4,7 @@ import { type ChangeEvent, useState } from 'react';
 import { IMPORT_BYTES_MAX, importPreviewQuery, useImport } from '../../api/imports.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
+import { ErrorView } from '../../errors/error-view.js';
 import { ActionForm, ReasonField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
 import { CheckboxField } from '../actions/checkbox-field.js';
@@ -31,7 +32,7 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
   const formProblem = fileProblem(file) ?? problem;
   // Each preview uploads the whole file, so it waits until the name has been judged.
   const preview = useQuery(importPreviewQuery(formProblem === undefined && !isPending ? file : undefined, id, choices));
-  const { data } = preview;
+  const data = preview.isFetching || preview.isError ? undefined : preview.data;
   const upload = useImport();
   const send = useSubmitAction({ send: upload.mutateAsync, onSuccess: announce, onSuccessIfMounted: onClose });
   const misspelled = queue === '' ? (confirmedQueues ?? data?.report.misspelledQueues) : undefined;
@@ -42,11 +43,13 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
   return (
     <Dialog open wide title={importText.title} closeLabel={importText.close} onClose={onClose}>
       <ActionForm
-        error={upload.error ?? preview.error}
+        error={upload.error}
         busy={upload.isPending}
         confirm={importText.confirm}
         idempotent
-        disabledReason={formProblem ?? (preview.isPending ? importText.checking : reportProblem(data?.report))}
+        disabledReason={
+          formProblem ?? (isPending || preview.isFetching ? importText.checking : reportProblem(data?.report))
+        }
         onSubmit={() => data && send({ ...choices, bytes: data.bytes, reason })}
         onClose={onClose}
       >
@@ -60,6 +63,7 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
             onChecked={(isChecked) => setChosen({ id, file, confirmedQueues: isChecked ? misspelled : undefined })}
           />
         )}
+        {preview.error && <ErrorView error={preview.error} onRetry={() => void preview.refetch()} />}
         <div role="status">{data && <ImportPreview report={data.report} />}</div>
         <ReasonField reason={reason} autoFocus={false} onReason={setReason} />
       </ActionForm>
