@@ -60,7 +60,7 @@ appTest(
     await expect(dialog).toContainText('Did you mean "mail"?');
     await expect(dialog).not.toContainText('will be created');
     await dialog.getByRole('button', { name: 'Use mail' }).click();
-    await dialog.getByRole('button', { name: 'Move', exact: true }).click();
+    await page.keyboard.press('Enter');
     await expect(page.getByText('1 job moved to another queue')).toBeVisible();
     const queues = new Map((await app.store.queues()).map(({ name, counts }) => [name, counts]));
     expect(queues.get('mail')).toMatchObject({ ready: 1, leased: 1 });

@@ -1,7 +1,7 @@
 import type { GroupLimits, LimitScope, Rate } from '@holdfast/contract';
 import { formatCount } from './number.js';
 import { formatDuration } from './time.js';
-import { visibleText } from './untrusted-text.js';
+import { visibleName, visibleText } from './untrusted-text.js';
 
 /** Formats a rate limit: `100 per 10 s`. */
 export function formatRateLimit({ max, perMs, spread }: Rate): string {
@@ -21,8 +21,8 @@ export function formatLimits({ concurrency, rate, weight }: GroupLimits): string
 
 /** Names a scope within a sentence: `the limiter crm for the group acme`. */
 export function formatScope(scope: LimitScope): string {
-  if (scope.kind === 'queue') return `the queue ${visibleText(scope.queue)}`;
-  if (scope.kind === 'group') return `the group ${visibleText(scope.group)}`;
-  const group = scope.group === undefined ? '' : ` for the group ${visibleText(scope.group)}`;
+  if (scope.kind === 'queue') return `the queue ${visibleName(scope.queue)}`;
+  if (scope.kind === 'group') return `the group ${visibleName(scope.group)}`;
+  const group = scope.group === undefined ? '' : ` for the group ${visibleName(scope.group)}`;
   return `the limiter ${visibleText(scope.limiter)}${group}`;
 }

@@ -5,7 +5,7 @@ import { useQueueNames } from '../api/overview.js';
 import { Banner } from '../components/feedback/banner.js';
 import { PageHeader } from '../components/page-header.js';
 import { VisibleText } from '../components/text/visible-text.js';
-import { visibleText } from '../format/untrusted-text.js';
+import { visibleName, visibleText } from '../format/untrusted-text.js';
 import { parseParameters } from './page-parameters.js';
 import { paramOf, withParams } from './search-params.js';
 
@@ -57,7 +57,7 @@ function QueueSuggestion({ path, search }: { readonly path: string; readonly sea
   const similar = nearMiss(queue, queues);
   if (similar === undefined) return null;
   return (
-    <Banner tone="caution" title={text.unknownQueue(visibleText(queue))}>
+    <Banner tone="caution" title={text.unknownQueue(visibleName(queue))}>
       <Link href={`${path}${withParams(search, { [parameter]: similar })}`}>
         <VisibleText text={text.suggestion(similar)} />
       </Link>

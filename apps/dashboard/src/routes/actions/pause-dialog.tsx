@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { usePauseQueue } from '../../api/actions.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName } from '../../format/untrusted-text.js';
 import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
@@ -27,7 +27,7 @@ export function PauseDialog({ request: { queue, group }, onClose }: PauseDialogP
   const [forMs, setForMs] = useState('');
   const pause = usePauseQueue();
   const resume = useResume();
-  const name = visibleText(group ?? queue);
+  const name = visibleName(group ?? queue);
   const send = useSubmitAction({
     send: pause.mutateAsync,
     onSuccess: ({ warnings }) => {

@@ -1,6 +1,6 @@
 import type { QueueNameVerdict } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
-import { type ReactNode, useEffect, useId, useState } from 'react';
+import { type ReactNode, type Ref, useEffect, useId, useRef, useState } from 'react';
 import { queueVerdictQuery, useQueueNames } from '../../api/overview.js';
 import { Button } from '../../components/controls/button.js';
 import { visibleName, visibleText } from '../../format/untrusted-text.js';
@@ -30,14 +30,20 @@ interface QueueField {
 export function useQueueField(placeholder?: string): QueueField {
   const [queue, setQueue] = useState('');
   const [confirmed, setConfirmed] = useState<string>();
+  const input = useRef<HTMLInputElement>(null);
   const queues = useQueueNames();
   const isListed = queues.includes(queue);
   const { verdict, isPending, hasFailed } = useVerdict(queue);
   const allowNewQueue = verdict?.kind === 'misspelled' && confirmed === queue;
   const isCreated = allowNewQueue || (verdict?.kind === 'new' && !isListed);
+  const choose = (existing: string) => {
+    setQueue(existing);
+    // The button that has the focus disappears.
+    input.current?.focus();
+  };
   const field = (
     <>
-      <QueueInput queue={queue} queues={queues} placeholder={placeholder} onQueue={setQueue} />
+      <QueueInput ref={input} queue={queue} queues={queues} placeholder={placeholder} onQueue={setQueue} />
       <div role="status">
         {verdict && 'detail' in verdict && !allowNewQueue && (
           <p className={form.problem}>{visibleText(verdict.detail)}</p>
@@ -47,7 +53,7 @@ export function useQueueField(placeholder?: string): QueueField {
       </div>
       {verdict?.kind === 'misspelled' && (
         <div className={styles.choices}>
-          <Button size="small" onClick={() => setQueue(verdict.similar)}>
+          <Button size="small" onClick={() => choose(verdict.similar)}>
             {actionText.chooseQueue(visibleName(verdict.similar))}
           </Button>
           <CheckboxField
@@ -83,19 +89,21 @@ function problemOf(verdict: QueueNameVerdict | undefined, allowNewQueue: boolean
 }
 
 interface QueueInputProps {
+  readonly ref: Ref<HTMLInputElement>;
   readonly queue: string;
   readonly queues: readonly string[];
   readonly placeholder: string | undefined;
   readonly onQueue: (queue: string) => void;
 }
 
-function QueueInput({ queue, queues, placeholder, onQueue }: QueueInputProps) {
+function QueueInput({ ref, queue, queues, placeholder, onQueue }: QueueInputProps) {
   const listId = useId();
   return (
     <>
       <label className={form.field}>
         <span>{actionText.toQueue}</span>
         <input
+          ref={ref}
           // biome-ignore lint/a11y/noAutofocus: a required queue is the main field of its dialog.
           autoFocus={placeholder === undefined}
           placeholder={placeholder}

@@ -1,12 +1,12 @@
 import { Link } from 'wouter';
 import { EmptyState } from '../../components/feedback/empty-state.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName } from '../../format/untrusted-text.js';
 import { deadText } from './dead-text.js';
 
 export function NoDeadJobs({ queue }: { readonly queue: string | undefined }) {
   if (queue === undefined) return <EmptyState title={deadText.emptyTitle}>{deadText.emptyNote}</EmptyState>;
   return (
-    <EmptyState title={deadText.emptyInQueue(visibleText(queue))}>
+    <EmptyState title={deadText.emptyInQueue(visibleName(queue))}>
       <Link href="/dead">{deadText.allQueues}</Link>
     </EmptyState>
   );

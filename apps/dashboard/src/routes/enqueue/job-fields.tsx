@@ -1,6 +1,6 @@
 import type { EnqueueTarget } from '@holdfast/contract';
 import { type ChangeEvent, useId } from 'react';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName } from '../../format/untrusted-text.js';
 import { InputField } from '../actions/action-form.js';
 import form from '../actions/action-form.module.css';
 import styles from './enqueue.module.css';
@@ -60,7 +60,7 @@ export function JobFields({ targets, draft, onChange }: JobFieldsProps) {
 function Options({ values }: { readonly values: readonly string[] }) {
   return values.map((value) => (
     <option key={value} value={value}>
-      {visibleText(value)}
+      {visibleName(value)}
     </option>
   ));
 }

@@ -1,5 +1,6 @@
 import type { DeadGroup } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
+import { escapeOuterSpace } from '../../format/untrusted-text.js';
 
 const COUNTS_SHOWN = 12;
 
@@ -22,6 +23,8 @@ export const errorGroupText = {
 
 /** The largest parts. A group does not report how many it has in all. */
 function countsOf(parts: DeadGroup['queues'] | DeadGroup['names']): string {
-  const counts = parts.map((part) => `${'queue' in part ? part.queue : part.name} ${formatCount(part.count)}`);
+  const counts = parts.map(
+    (part) => `${escapeOuterSpace('queue' in part ? part.queue : part.name)} ${formatCount(part.count)}`,
+  );
   return (counts.length > COUNTS_SHOWN ? [...counts.slice(0, COUNTS_SHOWN), 'and others'] : counts).join(' · ');
 }

@@ -6,6 +6,7 @@ import { Age } from '../../components/text/relative-time.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
 import { exactDuration } from '../../format/time.js';
+import { escapeOuterSpace } from '../../format/untrusted-text.js';
 import { flowHref } from '../flows/flow-href.js';
 import { groupJobsHref } from '../jobs/filter-hrefs.js';
 import { scheduleHref } from '../schedules/schedule-href.js';
@@ -89,7 +90,7 @@ function timeOf({ state, enqueuedAtMs, updatedAtMs }: JobResponse['job']): Fact 
 function link(href: string, text: string): ReactNode {
   return (
     <Link href={href}>
-      <VisibleText text={text} />
+      <VisibleText text={escapeOuterSpace(text)} />
     </Link>
   );
 }

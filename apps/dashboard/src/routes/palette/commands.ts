@@ -1,5 +1,5 @@
 import type { QueueNamesResponse } from '@holdfast/contract';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName, visibleText } from '../../format/untrusted-text.js';
 import { PAGES } from '../../layout/pages.js';
 import type { Theme } from '../../settings/theme.js';
 import type { ActionRequest } from '../actions/action-dialog-provider.js';
@@ -77,7 +77,7 @@ function queueCommands(
   context: CommandContext,
 ): readonly Command[] {
   const path = encodeURIComponent(name);
-  const shown = visibleText(name);
+  const shown = visibleName(name);
   const group = 'queue' as const;
   const views = [
     { group, label: shown, run: () => context.go(queueHref(name)) },

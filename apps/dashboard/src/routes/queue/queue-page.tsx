@@ -11,7 +11,7 @@ import { Icon } from '../../components/icon.js';
 import { PageHeader } from '../../components/page-header.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName } from '../../format/untrusted-text.js';
 import { RangeNotice, RangePicker } from '../../history/range-picker.js';
 import { ThroughputChart } from '../../history/throughput-chart.js';
 import { FAST_REFRESH_MS, SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
@@ -60,7 +60,7 @@ function Queue({ queue, nowMs }: { readonly queue: QueueSummary; readonly nowMs:
   const jobs = useJobSearch({ queue: name }, undefined, useRefresh(SLOW_REFRESH_MS)).first;
   return (
     <>
-      <PageHeader title={visibleText(name)} note={queueText.title}>
+      <PageHeader title={visibleName(name)} note={queueText.title}>
         <RangePicker />
         <div className={styles.actions}>
           <PauseButton queue={queue} label={paused === undefined ? queueText.pause : queueText.resume} />

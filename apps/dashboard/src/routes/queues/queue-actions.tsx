@@ -2,7 +2,7 @@ import type { QueueSummary } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import { Icon } from '../../components/icon.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName } from '../../format/untrusted-text.js';
 import { ActionButton } from '../actions/action-button.js';
 import { useActionDialog } from '../actions/action-dialog-provider.js';
 import { actionLabels, actionText } from '../actions/action-text.js';
@@ -28,7 +28,7 @@ export function QueueMenu({ queue, label, children }: QueueMenuProps) {
   const target = { action: { kind: 'drain' }, selection: { filter: { queue: queue.name } } } as const;
   return (
     <PopoverButton
-      title={queuesText.moreActions(visibleText(queue.name))}
+      title={queuesText.moreActions(visibleName(queue.name))}
       {...(label !== undefined && { label, variant: 'plain', size: 'regular' })}
     >
       {(close) => (
@@ -57,7 +57,7 @@ export function PauseButton({ queue, label }: QueueButtonProps) {
   const openDialog = useActionDialog();
   const resume = useResume();
   const isPaused = queue.paused !== undefined;
-  const description = (isPaused ? actionText.resumeQueue : actionText.pauseQueue)(visibleText(queue.name));
+  const description = (isPaused ? actionText.resumeQueue : actionText.pauseQueue)(visibleName(queue.name));
   return (
     <ActionButton
       {...(label === undefined && ICON_ONLY)}

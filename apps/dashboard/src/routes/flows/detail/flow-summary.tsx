@@ -7,7 +7,7 @@ import table from '../../../components/data/table.module.css';
 import { Banner } from '../../../components/feedback/banner.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
-import { visibleText } from '../../../format/untrusted-text.js';
+import { escapeOuterSpace, visibleText } from '../../../format/untrusted-text.js';
 import { FailingJobNote } from '../../job-detail/failing-job.js';
 import { Property, Timestamp } from '../../job-detail/job-properties.js';
 import { useOpenJob } from '../../job-detail/open-job.js';
@@ -108,7 +108,7 @@ function BatchProperties({ batch: { id, members, queues = [], sealByMs } }: { re
           <span className={styles.inline}>
             {queues.map((queue) => (
               <Link key={queue} href={`/jobs${withParams('', { queue, q: `flow:${id}` })}`}>
-                <VisibleText text={queue} />
+                <VisibleText text={escapeOuterSpace(queue)} />
               </Link>
             ))}
           </span>

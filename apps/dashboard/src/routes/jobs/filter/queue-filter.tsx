@@ -1,5 +1,5 @@
 import { SelectField } from '../../../components/controls/field.js';
-import { visibleText } from '../../../format/untrusted-text.js';
+import { visibleName } from '../../../format/untrusted-text.js';
 import { jobsText } from '../jobs-text.js';
 
 interface QueueFilterProps {
@@ -20,7 +20,7 @@ export function QueueFilter({ queues, queue, onQueue }: QueueFilterProps) {
       <option value="">{jobsText.allQueues}</option>
       {names.map((name) => (
         <option key={name} value={name}>
-          {visibleText(name)}
+          {visibleName(name)}
         </option>
       ))}
     </SelectField>

@@ -2,7 +2,7 @@ import type { GroupDefaults, GroupsResponse, LimitOverride, LimitScope, LimitTar
 import { formatLimits, formatScope } from '../../../format/limit-text.js';
 import { formatCount, formatTotal } from '../../../format/number.js';
 import { formatMoment } from '../../../format/time.js';
-import { visibleText } from '../../../format/untrusted-text.js';
+import { visibleName } from '../../../format/untrusted-text.js';
 import type { LimitSubject } from './limit-subject.js';
 
 export const limitsText = {
@@ -116,5 +116,5 @@ function subjectOf(target: LimitTarget): string {
 }
 
 function nameOf(target: LimitTarget): string {
-  return target.kind === 'groups' ? `each group of ${visibleText(target.queue)}` : formatScope(target as LimitScope);
+  return target.kind === 'groups' ? `each group of ${visibleName(target.queue)}` : formatScope(target as LimitScope);
 }

@@ -4,6 +4,7 @@ import { classNames } from '../../../components/class-names.js';
 import { PayloadView } from '../../../components/data/payload-view.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
 import { formatCount } from '../../../format/number.js';
+import { escapeOuterSpace } from '../../../format/untrusted-text.js';
 import { JobHeaders } from '../../job-detail/job-headers.js';
 import panel from '../../job-detail/job-panel.module.css';
 import { Property } from '../../job-detail/job-properties.js';
@@ -37,7 +38,7 @@ export function Definition({ schedule }: { readonly schedule: ShownSchedule }) {
         </Property>
         <Property label={labels.queue}>
           <Link href={schedulesHref(queue)}>
-            <VisibleText text={queue} />
+            <VisibleText text={escapeOuterSpace(queue)} />
           </Link>
         </Property>
         <Property label={labels.jobs}>

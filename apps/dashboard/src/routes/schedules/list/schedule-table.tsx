@@ -7,7 +7,7 @@ import { TableHead } from '../../../components/data/table-head.js';
 import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
 import { Age, Until } from '../../../components/text/relative-time.js';
 import { VisibleText } from '../../../components/text/visible-text.js';
-import { visibleText } from '../../../format/untrusted-text.js';
+import { escapeOuterSpace, visibleName, visibleText } from '../../../format/untrusted-text.js';
 import { rowFocus } from '../../../keyboard/row-focus.js';
 import { useShortcuts } from '../../../keyboard/shortcuts.js';
 import { FailingJobRow } from '../../job-detail/failing-job.js';
@@ -49,8 +49,8 @@ function Row({ row }: { readonly row: ScheduleRow }) {
           <MiddleEllipsis text={row.key} />
         </Link>
       </td>
-      <td className={styles.queue} title={visibleText(row.queue)}>
-        <VisibleText text={row.queue} />
+      <td className={styles.queue} title={visibleName(row.queue)}>
+        <VisibleText text={escapeOuterSpace(row.queue)} />
       </td>
       <td className={styles.timing} title={visibleText(words + zone)}>
         <VisibleText text={words} />
