@@ -1,4 +1,5 @@
 import { JOB_STATES, type JobState } from '@holdfast/contract';
+import { isInternalQueue } from '@holdfast/contract/internal';
 import { counted, countsText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
 import type { Comparison } from './compare.js';
@@ -34,7 +35,11 @@ export function moveJson({ from, to, wasThere, counts, jobs, cutHistories, entri
 }
 
 function sorted(counts: Moved['counts']) {
-  return [...counts].sort(([one], [other]) => (one < other ? -1 : 1));
+  // An internal queue is listed only if its jobs are part of the total.
+  const listed = [...counts].filter(
+    ([queue, states]) => !isInternalQueue(queue) || Object.values(states).some(Boolean),
+  );
+  return listed.sort(([one], [other]) => (one < other ? -1 : 1));
 }
 
 function sum(counts: Moved['counts']): Record<JobState, number> {
