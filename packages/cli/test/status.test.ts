@@ -92,7 +92,10 @@ it('does not take the running jobs of an application with exclusive access for l
 it('examines every queue, although the dashboard lets them take turns', async () => {
   const directory = scratchDirectory();
   const jobs = Array.from({ length: 150 }, (_, index) => ({ queue: `q${index}`, name: 'send', payload: '1' }));
-  await using(openLogStore({ directory }), (store) => store.enqueue(jobs));
+  // If it were known that no worker is running, the queues would be listed as one problem.
+  const store = await openLogStore({ directory, shared: false });
+  onTestFinished(() => store.close());
+  await store.enqueue(jobs);
   const status = JSON.parse((await run(['status', directory, '--json'], 6)).out);
   expect(status).toMatchObject({ critical: 150, omitted: 100 });
 });

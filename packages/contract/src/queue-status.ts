@@ -1,6 +1,6 @@
 /** The status of queues, leases and workers, as a store reports it. */
 
-import type { JobId, JobState, LeaseToken, WorkerName } from './job.js';
+import type { JobId, JobState, LeaseToken, Total, WorkerName } from './job.js';
 
 export interface QueueSummary {
   readonly name: string;
@@ -11,6 +11,11 @@ export interface QueueSummary {
   readonly suspended?: number;
   /** When the longest-waiting ready job became ready. Absent if none is ready. */
   readonly oldestReadyAtMs?: number;
+  /**
+   * The scheduled jobs that have been due for over ten seconds, and the due time of the earliest. Absent if there are
+   * none. A database has such jobs while no process makes them ready, for example because the application is stopped.
+   */
+  readonly overdue?: { readonly count: Total; readonly sinceMs: number };
   /**
    * Job counts per interval of `stepMs`, starting at `fromMs`. For the time before it was opened, a log store counts
    * only records that survived compaction.

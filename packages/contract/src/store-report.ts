@@ -153,6 +153,8 @@ export interface DiskReserveReport {
 export interface StorageReport {
   /** The last 1,000 leases that ended with their process since a log was opened. Absent if there are none. */
   readonly interruptedLeases?: readonly LeaseExpiry[];
+  /** Present in a read-only view of a log that no process has open. */
+  readonly isUnowned?: true;
   readonly kind: string;
   readonly location: string;
   readonly storeId: string;

@@ -153,6 +153,10 @@ function reasonText(reason: WhyReason): string {
       return `The step "${reason.step}" waits for ${AWAITED[reason.stepKind]}${until}.`;
     case 'notDue':
       return `It is due at ${timeText(reason.dueAtMs)}.`;
+    case 'overdue':
+      return `It was due at ${timeText(reason.dueAtMs)}, but no process has made it ready.`;
+    case 'workersUnknown':
+      return "The log's files do not show whether a worker is running.";
     case 'retry':
       return `Its next attempt is due at ${timeText(reason.dueAtMs)}.`;
     case 'workersPaused':

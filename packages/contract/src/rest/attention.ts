@@ -117,7 +117,7 @@ export interface QueueThresholds {
    */
   readonly snoozingMs?: number;
   /**
-   * How long a job may be ready, while none is running or its name has no handler, before it raises `nobodyWorks`.
+   * How long a job may be due, while none is running or its name has no handler, before it raises `nobodyWorks`.
    *
    * If you do not set it, the alert is an early warning that becomes critical after five minutes. If you set it, even
    * to the default, the alert is critical at once.
@@ -179,7 +179,7 @@ export type AttentionFact =
   | { readonly kind: 'deadJobs'; readonly jobs: number; readonly queues: number; readonly queue?: string }
   /** A worker holds leases but has been inactive for 90 seconds. */
   | { readonly kind: 'silentWorker'; readonly worker: string; readonly busy: number; readonly lastSeenAtMs: number }
-  /** Jobs have been ready for over a minute, and either no job in the queue is leased or their name has no handler. */
+  /** Jobs have been due for over a minute, and either no job in the queue is running or their name has no handler. */
   | { readonly kind: 'nobodyWorks'; readonly queue: string; readonly ready: number; readonly oldestReadyAtMs: number }
   /** Request ids were dropped before they expired, so recently that they would still be remembered. */
   | { readonly kind: 'droppedRequestIds'; readonly dropped: DroppedRequestIds }

@@ -37,6 +37,8 @@ export interface QueueRow extends Omit<QueueSummary, 'throughput'> {
   readonly isNew?: true;
   /** The most severe of the queue's problems that would raise an alert. */
   readonly problem?: Pick<AttentionItem, 'kind' | 'severity' | 'text' | 'summary' | 'path'>;
+  /** No recent check has examined the queue, so it may have a problem that is not shown. */
+  readonly isUnchecked?: true;
   /** Absent if it was not recorded. */
   readonly history?: HistoryResponse['queues'][number];
 }

@@ -252,6 +252,8 @@ export interface AttentionResponse extends ServerTime {
   readonly problems?: { readonly critical: number; readonly warning: number };
   /** The number of queues that may have further problems. Later requests examine them. Absent if none is left. */
   readonly unexaminedQueues?: number;
+  /** Present if only the files of a log were read, which do not show whether its owner and workers respond. */
+  readonly workersUnknown?: true;
 }
 
 /** GET leases */

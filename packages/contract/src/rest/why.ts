@@ -82,6 +82,11 @@ export type WhyReason =
       readonly dueAtMs: number;
     }
   | {
+      /** The job was due at `dueAtMs`, but no process has made it ready. See `QueueSummary.overdue`. */
+      readonly kind: 'overdue';
+      readonly dueAtMs: number;
+    }
+  | {
       /** An attempt failed, and the retry is due at `dueAtMs`. */
       readonly kind: 'retry';
       readonly attempts: number;
@@ -104,6 +109,10 @@ export type WhyReason =
        */
       readonly kind: 'workersPaused';
       readonly workers: number;
+    }
+  | {
+      /** Only the files of a log were read, and they do not show whether a worker could run the job. */
+      readonly kind: 'workersUnknown';
     }
   | {
       /** All workers that could run the job were at full concurrency at their last claim. */

@@ -23,5 +23,6 @@ export function knowsWorkers({ capabilities }: JobStore): boolean {
 
 /** For a caller that would take an empty list to mean that no worker is running. */
 export async function knownWorkers(store: JobStore): Promise<WorkerSummary[] | undefined> {
-  return knowsWorkers(store) ? store.workers() : undefined;
+  if (knowsWorkers(store)) return store.workers();
+  return (await store.storage()).isUnowned ? [] : undefined;
 }

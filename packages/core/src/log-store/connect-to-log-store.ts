@@ -53,7 +53,8 @@ export async function connectToLogStore(
   }
 }
 
-function isShared(directory: string): boolean {
+/** Whether a running application shares the directory. @throws StoreOpenError if that cannot be read */
+export function isShared(directory: string): boolean {
   try {
     return new ProcessDirectory(directory, inheritOwner).isShared();
   } catch (error) {

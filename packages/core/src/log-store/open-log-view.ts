@@ -6,6 +6,7 @@ import { startViewThread } from './client/engine-thread-process.js';
 import { LogStoreClient } from './client/log-store-client.js';
 import { LogViewStore } from './client/log-view-store.js';
 import { afterOverdueWork } from './client/port-client.js';
+import { inspectLock } from './log/locking/lock-inspection.js';
 import { readMoveSeal } from './log/move-seal.js';
 import { NodeFileSystem } from './log/node-file-system.js';
 import { LogSnapshot } from './log/reading/log-snapshot.js';
@@ -63,11 +64,21 @@ export async function openLogView({ because, everyMs = EVERY_MS, ...given }: Log
       snapshot.close();
       return snapshot.fingerprint;
     },
+    isUnowned: () => isUnowned(directory),
     clock: systemClock,
     everyMs,
     because,
     sealNotice: sealedLogNotice(directory),
   });
+}
+
+function isUnowned(directory: string): boolean {
+  try {
+    return inspectLock(directory).held === 'no';
+  } catch {
+    // This user may be allowed to read only the segments.
+    return false;
+  }
 }
 
 /** Returns the sentences that say that a log is sealed. A damaged log is left to the command that reads it. */

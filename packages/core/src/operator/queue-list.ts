@@ -81,7 +81,13 @@ export class QueueList {
       .filter(({ name }) => name.toLowerCase().includes(text))
       .map(({ throughput: _throughput, ...queue }): QueueRow => {
         const [problem, history] = [problems.get(queue.name), historyOf?.(queue.name)];
-        return { ...queue, ...(problem && { problem }), ...(history && { history }) };
+        const isUnchecked = !this.#sources.warnings.isChecked(queue.name);
+        return {
+          ...queue,
+          ...(problem && { problem }),
+          ...(isUnchecked && { isUnchecked }),
+          ...(history && { history }),
+        };
       })
       .sort((one, other) => largestFirst(keysOf(one), keysOf(other)) || byName(one.name, other.name));
     if (reverse) rows.reverse();

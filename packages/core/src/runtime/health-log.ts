@@ -1,7 +1,8 @@
 import type { JobStore, StoreHealth } from '@holdfast/contract';
 
-interface ObservableStore extends Pick<JobStore, 'health'> {
-  onHealthChange?(listener: (health: StoreHealth) => void): unknown;
+/** A store that may report its health changes and warnings, as the log store does. */
+export interface ObservableStore extends Pick<JobStore, 'health'> {
+  onHealthChange?(listener: (health: StoreHealth) => void): () => void;
   onWarning?(listener: (message: string) => void): unknown;
 }
 

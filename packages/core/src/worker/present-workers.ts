@@ -25,6 +25,15 @@ export function isPresent(worker: WorkerSummary, nowMs: number): boolean {
   return worker.busy > 0 || !isSilent(worker, nowMs);
 }
 
+/** When the longest-waiting job became due, whether it is ready or overdue. Infinity if no job is due. */
+export function oldestDueAtMs({ oldestReadyAtMs = Infinity, overdue }: QueueSummary): number {
+  return Math.min(oldestReadyAtMs, overdue?.sinceMs ?? Infinity);
+}
+
+export function hasDueJobs({ paused, counts, overdue }: QueueSummary): boolean {
+  return paused === undefined && (counts.ready > 0 || overdue !== undefined);
+}
+
 /** Whether the queue's oldest ready job has waited over a minute while none of its jobs is running. */
 export function isIdle({ counts, paused, oldestReadyAtMs }: QueueSummary, nowMs: number): boolean {
   return paused === undefined && counts.leased === 0 && nowMs - (oldestReadyAtMs ?? nowMs) > IDLE_MS;

@@ -1,9 +1,9 @@
 import { type QueueSummary, type StoreHealth } from '@holdfast/contract';
 import { backgroundTasksOf, isInternalQueue, optionsFor, readOptions, realTime } from '@holdfast/contract/internal';
+import { oldestDueAtMs, unlessFailed } from '@holdfast/core/internal';
 import { Injectable } from '@nestjs/common';
 import { DiscoveryService } from '@nestjs/core';
 import { type Connection } from '../connection/connection.js';
-import { unlessFailed } from '../connection/unless-failed.js';
 import { type QueueWorker } from '../worker/queue-worker.js';
 import { WorkerRegistry } from '../worker/worker-registry.js';
 import { SetupWarnings } from './setup-warnings.js';
@@ -13,7 +13,7 @@ const CONFIRMED_STALLS_MAX = 10;
 
 export interface HealthLimits {
   /**
-   * Makes the health check report `down` if a ready job has waited longer than this.
+   * Makes the health check report `down` if a job has been due for longer than this.
    *
    * Jobs that a concurrency limit or a rate holds back count too. Jobs in a paused queue or group do not count, nor do
    * those in an ordered group whose first job is delayed, sleeping or waiting for a message.
@@ -129,8 +129,9 @@ async function problemsOf({ name, store, overrides }: Connection, oldestReadyMsM
   }
 }
 
-function tooOld({ name, oldestReadyAtMs, paused }: QueueSummary, nowMs: number, maxMs: number): string[] {
-  if (oldestReadyAtMs === undefined || paused !== undefined || nowMs - oldestReadyAtMs <= maxMs) return [];
-  const waitedMs = Math.round(nowMs - oldestReadyAtMs);
+function tooOld(queue: QueueSummary, nowMs: number, maxMs: number): string[] {
+  const { name, paused } = queue;
+  if (paused !== undefined || nowMs - oldestDueAtMs(queue) <= maxMs) return [];
+  const waitedMs = Math.round(nowMs - oldestDueAtMs(queue));
   return [`a job in the queue "${name}" has waited ${waitedMs} ms, which exceeds the limit of ${maxMs} ms`];
 }

@@ -8,9 +8,8 @@ import {
 } from '@holdfast/contract';
 import { backgroundTasksOf, realTime } from '@holdfast/contract/internal';
 import { Schedules } from '@holdfast/core';
-import { monitoringView, queuesInUse } from '@holdfast/core/internal';
+import { monitoringView, queuesInUse, unlessFailed } from '@holdfast/core/internal';
 import type { Connection } from '../connection/connection.js';
-import { unlessFailed } from '../connection/unless-failed.js';
 import type { ConnectionScheduler } from '../schedule/connection-scheduler.js';
 import type { QueueWorkerReport } from '../worker/queue-worker.js';
 import type { WorkerRegistry } from '../worker/worker-registry.js';

@@ -42,6 +42,11 @@ export interface QueryStatements {
   leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
   /** Summaries of the named queues, or of all if `names` is null. */
   queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
+  /** Groups the `limit` earliest of the scheduled jobs that have been due for `lateMs` by their queue. */
+  overdueJobs: StatementSignature<
+    [lateMs: number, limit: number],
+    Readonly<Record<'queue_id' | 'count' | 'since_ms', number>>
+  >;
   totals: StatementSignature<[], Readonly<Record<Extract<Count, `total_${string}`>, number>>>;
 
   /**

@@ -29,6 +29,11 @@ import type { SqlDatabase, Statements } from '../statements.js';
 import { inBatches, numbersToRead } from './batch-reads.js';
 import { JobBrowser, type JobBrowserParts } from './job-browser.js';
 
+/** Maintenance makes a due job ready sooner than this, even after its leader has gone. */
+const OVERDUE_MS = 10_000;
+/** Keeps a count from slowing the release of a burst. A view releases no jobs, so it counts all of them. */
+const OVERDUE_COUNTED_MAX = 1000;
+
 export interface Baseline {
   /** The id of the last lease expiry before the store was opened. */
   readonly lastExpiry: number;
@@ -44,6 +49,7 @@ export class StoreReader {
   readonly #queues: JobBrowserParts['queues'];
   readonly #rules: RulesCache;
   readonly #heldKeys: HeldKeys;
+  readonly #overdueMax: number;
 
   constructor(parts: JobBrowserParts, rules: RulesCache, heldKeys: HeldKeys) {
     this.browser = new JobBrowser(parts);
@@ -53,6 +59,7 @@ export class StoreReader {
     this.#queues = parts.queues;
     this.#rules = rules;
     this.#heldKeys = heldKeys;
+    this.#overdueMax = parts.isView ? Number.MAX_SAFE_INTEGER : OVERDUE_COUNTED_MAX;
   }
 
   async job(id: string): Promise<JobDetail | undefined> {
@@ -125,7 +132,18 @@ export class StoreReader {
   async queues(names: readonly string[] | undefined): Promise<QueueSummary[]> {
     if (names?.length === 0) return [];
     const rows = await this.#database.run('queues', [names ?? null]);
-    return rows.map(queueSummary).sort((one, other) => (one.name < other.name ? -1 : 1));
+    const canBeDue = rows.some(({ scheduled, suspended = 0 }) => scheduled > suspended);
+    const overdue = canBeDue ? await this.#overdueJobs() : undefined;
+    return rows
+      .map((row) => queueSummary(row, overdue?.get(row.id)))
+      .sort((one, other) => (one.name < other.name ? -1 : 1));
+  }
+
+  /** By the id of their queue. */
+  async #overdueJobs(): Promise<Map<number, QueueSummary['overdue']>> {
+    const rows = await this.#database.run('overdueJobs', [OVERDUE_MS, this.#overdueMax]);
+    const relation = rows.reduce((sum, { count }) => sum + count, 0) < this.#overdueMax ? 'exact' : 'atLeast';
+    return new Map(rows.map((row) => [row.queue_id, { count: { value: row.count, relation }, sinceMs: row.since_ms }]));
   }
 
   async leases(limit: number): Promise<LeaseRow[]> {
@@ -174,7 +192,7 @@ export function pauseOf({ paused_since_ms, paused_until_ms, paused_actor, paused
   };
 }
 
-function queueSummary(row: QueueRow): QueueSummary {
+function queueSummary(row: QueueRow, overdue: QueueSummary['overdue']): QueueSummary {
   const { scheduled, ready, leased, completed, dead, cancelled, retrying } = row;
   const first = Math.floor(row.at_ms / THROUGHPUT_STEP_MS) - THROUGHPUT_STEPS + 1;
   // Most buckets of most queues are empty, so iterate over the points rather than the buckets.
@@ -192,6 +210,7 @@ function queueSummary(row: QueueRow): QueueSummary {
     retrying,
     ...(row.suspended ? { suspended: row.suspended } : {}),
     ...(row.oldest_ready_at_ms === null ? {} : { oldestReadyAtMs: row.oldest_ready_at_ms }),
+    ...(overdue && { overdue }),
     throughput: {
       fromMs: first * THROUGHPUT_STEP_MS,
       stepMs: THROUGHPUT_STEP_MS,

@@ -106,6 +106,7 @@ export const STATEMENTS: { readonly [Name in StatementName]: Statement<Name> } =
   endedContents: jobs.endedContents,
   leaseExpiries: jobs.leaseExpiries,
   queues: queues.queues,
+  overdueJobs: queues.overdueJobs,
   totals: queues.totals,
   fold: queues.fold,
   catchUp: plans.catchUp,

@@ -296,13 +296,15 @@ async function selectNewest(
 async function candidates(
   db: StatementContext,
   scope: JobScope,
-  { exceptGroups, scanMax }: NonNullable<JobScope['examples']>,
+  { exceptGroups, scanMax, dueByMs }: NonNullable<JobScope['examples']>,
 ): Promise<SqlText> {
   const isReady = scope.state === 'ready';
   const table = stateTable(scope.state!, isReady || (await areFewInQueue(db, scope)));
   const isExcepted = exceptGroups.length > 0 && sql`coalesce(group_key in (${exceptGroups}), false)`;
   const columns = sql`number, run_at_ms, attempts`;
-  const front = sql`(select ${columns} from ${table} where ${wanted(scope)} and not ${isExcepted}
+  // Overdue jobs are often the oldest scheduled ones.
+  const isCandidate = scope.state !== 'scheduled' || sql`run_at_ms <= ${dueByMs}`;
+  const front = sql`(select ${columns} from ${table} where ${wanted(scope)} and not ${isExcepted} and ${isCandidate}
     order by ${isReady ? sql`priority, rank_ms, number` : sql`number desc`} ${atMost(scanMax)})`;
   const others = isReady ? await priorityFronts(db, columns, scope.queueId!, sql`not ${isExcepted}`) : [];
   return joined([front, ...others], ' union ');

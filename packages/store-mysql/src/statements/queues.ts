@@ -99,6 +99,17 @@ async function throughputs(db: StatementContext, where: SqlText): Promise<Readon
   return points;
 }
 
+export const overdueJobs: Statement<'overdueJobs'> = {
+  scope: 'autocommit',
+  async run(db, [lateMs, limit]) {
+    const { atMs } = await momentOf(db);
+    return db.rows(sql`
+      select queue_id, count(*) as count, min(run_at_ms) as since_ms from (
+        select queue_id, run_at_ms from hf.scheduled force index (scheduled_due) where run_at_ms <= ${atMs - lateMs}
+        order by run_at_ms, number ${atMost(limit)}) s group by queue_id`);
+  },
+};
+
 export const totals: Statement<'totals'> = {
   scope: 'autocommit',
   run(db) {

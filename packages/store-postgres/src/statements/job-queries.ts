@@ -205,6 +205,9 @@ function exampleNumbers(
   const add = (value: unknown): string => `$${values.push(value)}`;
   const isExcepted = `coalesce(group_key = any(${add(examples.exceptGroups)}::text[]), false)`;
   const isReady = scope.state === 'ready';
+  const isDue = `run_at_ms <= ${add(examples.dueByMs)}::int8`;
+  // Overdue jobs are often the oldest scheduled ones. The addition keeps the planner from choosing their index.
+  const isCandidate = scope.state === 'scheduled' ? `0 + ${isDue}` : 'true';
   const columns = 'number, queue_id, run_at_ms, attempts';
   const fronts = isReady
     ? `union all (${priorityFronts(columns, `${add(scope.queueId)}::int4`, `not ${isExcepted}`)})`
@@ -213,9 +216,9 @@ function exampleNumbers(
 p as materialized (
   select c.number, c.queue_id from (
     select distinct on (number) * from (
-      (select ${columns} ${source(scope).from} where ${where} and not ${isExcepted}
+      (select ${columns} ${source(scope).from} where ${where} and not ${isExcepted} and ${isCandidate}
       order by ${isReady ? 'priority, rank_ms, number' : 'number desc'} limit ${examples.scanMax}) ${fronts}) x
-    where run_at_ms <= ${add(examples.dueByMs)}::int8 and attempts >= ${add(examples.attemptsMin)}::int8
+    where ${isDue} and attempts >= ${add(examples.attemptsMin)}::int8
       ${below === null ? '' : `and number < ${below}`} order by number desc offset 0) c ${jobOf('c')}
   where j.enqueued_at_ms < ${add(examples.enqueuedBeforeMs)}::int8 order by c.number desc limit ${limit})`;
   return { text, values };

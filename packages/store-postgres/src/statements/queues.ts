@@ -1,6 +1,6 @@
 import { COUNTS, THROUGHPUT_STEP_MS } from '@holdfast/sql-store';
 import { OLDEST_SEARCH } from '@holdfast/sql-store/internal';
-import { deleteBatch, HAS_LISTENERS, MOMENT } from '../sql/fragments.js';
+import { deleteBatch, HAS_LISTENERS, MOMENT, NOW } from '../sql/fragments.js';
 import { priorityFronts } from '../sql/priority-fronts.js';
 import { IDS_ARE_PROTECTED } from './id-protection.js';
 
@@ -66,6 +66,12 @@ from sums s cross join lateral (select * from hf.queue where id = s.queue_id off
 export const QUEUES = queuesText('true');
 /** $1 queue names. */
 export const QUEUES_NAMED = queuesText('% = any(array(select id from hf.queue where name = any($1::text[])))');
+
+export const OVERDUE_JOBS = `
+with ${MOMENT}
+select queue_id, count(*) as count, min(run_at_ms) as since_ms from (
+  select queue_id, run_at_ms from hf.scheduled where run_at_ms <= ${NOW} - $1::int8
+  order by run_at_ms, number limit $2::int8) s group by queue_id`;
 
 export const TOTALS = `
 with ${SUMS}

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { attentionQuery, useProblemCount } from '../../api/attention.js';
 import { layoutText } from '../../layout/layout-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { AttentionList, withoutRepeats } from '../overview/attention-list.js';
+import { AttentionList, isComplete, withoutRepeats } from '../overview/attention-list.js';
 import { ProblemList, toProblem } from '../overview/problem-list.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
@@ -15,7 +15,7 @@ export function CurrentProblems() {
   const counted = items.filter(({ severity, partOf }) => severity ?? items.find(({ id }) => id === partOf)?.severity);
   const notices = items.filter((item) => !counted.includes(item));
   // "Nothing needs attention" would contradict a notice.
-  const hasOnlyNotices = count === undefined && notices.length > 0 && !isError && !data?.unexaminedQueues;
+  const hasOnlyNotices = count === undefined && notices.length > 0 && !isError && data && isComplete(data);
   return (
     <>
       {!hasOnlyNotices && (

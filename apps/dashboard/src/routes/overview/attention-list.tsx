@@ -33,7 +33,8 @@ export function AttentionList({ response, failed, others = [], initialRows = INI
       {response?.unexaminedQueues && (
         <p className={styles.quiet}>{overviewText.unexamined(response.unexaminedQueues)}</p>
       )}
-      {response !== undefined && items.length === 0 && !response.unexaminedQueues && !failed && (
+      {response?.workersUnknown && <p className={styles.quiet}>{overviewText.workersUnknown}</p>}
+      {response !== undefined && items.length === 0 && isComplete(response) && !failed && (
         <p className={styles.quiet}>
           <Icon name="completed" size={14} />
           {overviewText.quiet}
@@ -41,6 +42,10 @@ export function AttentionList({ response, failed, others = [], initialRows = INI
       )}
     </section>
   );
+}
+
+export function isComplete({ unexaminedQueues, workersUnknown }: AttentionResponse): boolean {
+  return !unexaminedQueues && !workersUnknown;
 }
 
 /** The count of dead jobs is a reminder of old ones. Beside the errors of recent ones, it would repeat them. */

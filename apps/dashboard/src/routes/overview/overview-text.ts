@@ -18,6 +18,8 @@ export const overviewText = {
   attentionLoading: 'Checking for problems',
   attentionUnknown: 'Could not check for problems.',
   attentionNotListed: (count: number) => `${formatCount(count)} more not shown.`,
+  workersUnknown:
+    'Only the log’s files were checked. They do not show whether the application and its workers respond.',
   unexamined: (count: number) => `Still examining ${formatCount(count)} ${count === 1 ? 'queue' : 'queues'}.`,
   related: (count: number) => `${formatCount(count)} related`,
   began: 'began',

@@ -87,11 +87,10 @@ function Row({ queue, nowMs, showStatus }: RowProps) {
         href={`/dead?queue=${address}`}
         className={queue.counts.dead > 0 ? styles.dead : undefined}
       />
-      {history ? (
-        <Count value={history.completed} href={jobs('completed')} className={styles.widest} />
-      ) : (
-        <td className={classNames(table.number, styles.widest)}>–</td>
-      )}
+      {/* Not a link, because retention deletes jobs that the history still counts. */}
+      <td className={classNames(table.number, styles.widest, !history?.completed && table.muted)}>
+        {history ? formatCount(history.completed) : '–'}
+      </td>
       <td className={classNames(table.number, styles.oldest, queue.oldestReadyAtMs === undefined && table.muted)}>
         {queue.oldestReadyAtMs === undefined ? '–' : <Age atMs={queue.oldestReadyAtMs} />}
       </td>
@@ -110,7 +109,7 @@ function Row({ queue, nowMs, showStatus }: RowProps) {
 }
 
 /** The tooltips describe the problem, and say who paused the queue, until when and why. */
-function Status({ queue: { name, problem, paused }, nowMs }: Pick<RowProps, 'queue' | 'nowMs'>) {
+function Status({ queue: { name, problem, paused, isUnchecked }, nowMs }: Pick<RowProps, 'queue' | 'nowMs'>) {
   const keepRange = useKeepRange();
   const isCritical = problem?.severity === 'critical';
   return (
@@ -123,6 +122,11 @@ function Status({ queue: { name, problem, paused }, nowMs }: Pick<RowProps, 'que
           </span>
           <span className={styles.hidden}>, {problem.severity}</span>
         </Link>
+      )}
+      {isUnchecked && problem === undefined && paused === undefined && (
+        <span className={styles.condition} title={queuesText.uncheckedHint}>
+          {queuesText.unchecked}
+        </span>
       )}
       {paused !== undefined && problem?.kind !== 'pausedQueue' && (
         <span className={styles.condition} title={visibleText(queuesText.pausedBy(paused, nowMs))}>

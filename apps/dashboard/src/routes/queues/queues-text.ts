@@ -46,6 +46,8 @@ export const queuesText = {
   },
   moreActions: (queue: string) => `More actions for ${queue}`,
   noWaitingJobs: 'This queue has no waiting jobs.',
+  unchecked: 'Not checked',
+  uncheckedHint: 'The check for problems has failed, or has not reached this queue yet.',
   paused: 'Paused',
   pausedBy: (pause: QueuePause, nowMs: number) =>
     [

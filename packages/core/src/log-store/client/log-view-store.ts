@@ -39,6 +39,8 @@ export interface LogViewStoreOptions {
   readonly read: () => Promise<LogStoreClient>;
   /** Returns a cheap value that changes whenever the log does. */
   readonly fingerprint: () => string;
+  /** Whether it is certain that no process has the log open. */
+  readonly isUnowned?: () => boolean;
   readonly clock: Clock;
   readonly everyMs: number;
   /** The explanation included in `StoreReadOnlyError`. */
@@ -72,6 +74,8 @@ export class LogViewStore implements JobStore {
   readonly #changedEntries = new EntryListeners();
   #current: Replay;
   #fingerprint: string;
+  /** Whether the log had no owner both before and after its files were last read. */
+  #isUnowned: boolean | undefined;
   /** Why the last replay failed, if it did. */
   #problem: string | undefined;
   #timer: TimerHandle | undefined;
@@ -85,8 +89,9 @@ export class LogViewStore implements JobStore {
   static async open(options: LogViewStoreOptions): Promise<LogViewStore> {
     const { clock } = options;
     const [startedMs, asOfMs] = [clock.monotonicMs(), clock.now()];
-    const fingerprint = options.fingerprint();
+    const [isUnowned, fingerprint] = [options.isUnowned?.(), options.fingerprint()];
     const view = new LogViewStore(options, await options.read(), fingerprint, asOfMs);
+    view.#isUnowned = isUnowned && options.isUnowned?.();
     view.#readLater(clock.monotonicMs() - startedMs);
     return view;
   }
@@ -185,8 +190,9 @@ export class LogViewStore implements JobStore {
     return this.#request((store) => store.metrics());
   }
 
-  storage(): Promise<StorageReport> {
-    return this.#request((store) => store.storage());
+  async storage(): Promise<StorageReport> {
+    const isUnowned = this.#isUnowned;
+    return { ...(await this.#request((store) => store.storage())), ...(isUnowned && { isUnowned }) };
   }
 
   health(): StoreHealth {
@@ -268,7 +274,7 @@ export class LogViewStore implements JobStore {
   }
 
   async #readIfChanged(asOfMs: number): Promise<void> {
-    const fingerprint = this.#options.fingerprint();
+    const [isUnowned, fingerprint] = [this.#options.isUnowned?.(), this.#options.fingerprint()];
     if (fingerprint !== this.#fingerprint) {
       const previous = this.#current;
       this.#current = replayOf(await this.#options.read(), asOfMs, this.#options.clock);
@@ -278,6 +284,7 @@ export class LogViewStore implements JobStore {
       this.#changedEntries.emit('all');
     }
     this.#current.asOfMs = asOfMs;
+    this.#isUnowned = isUnowned && this.#options.isUnowned?.();
   }
 }
 

@@ -5,6 +5,7 @@
 
 export { backupAddress } from '../backup/backup-address.js';
 export { listBackup, restoreLog } from '../backup/open-backup.js';
+export { isShared } from '../connect-to-log-store.js';
 export { chooseBackupDirectory, chooseLogDirectory, holdsLog } from '../directory-choice.js';
 export { isDiskFull } from '../log/disk/system-error.js';
 export { SegmentNumbersError } from '../log/format/segment-numbers.js';

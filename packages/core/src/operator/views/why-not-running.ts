@@ -1,6 +1,7 @@
 import type {
   JobDetail,
   JobFlow,
+  JobRow,
   JobStep,
   JobStore,
   LimitReason,
@@ -56,7 +57,7 @@ export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
     case 'leased':
       return leased(job);
     case 'scheduled':
-      return [...down(facts), ...paused(facts), ...waiting(job, facts), ...facts.limits];
+      return scheduled(job, facts);
     case 'ready':
       return ready(job, facts);
     default:
@@ -64,15 +65,29 @@ export function whyNotRunning(job: JobDetail, facts: WhyFacts): WhyReason[] {
   }
 }
 
+/** Whether a scheduled job should have become ready, which in a database takes a running process. */
+export function isOverdue(job: JobRow, queue: QueueSummary | undefined, nowMs: number): boolean {
+  return job.state === 'scheduled' && !job.suspended && queue?.overdue !== undefined && job.runAtMs <= nowMs;
+}
+
+function scheduled(job: JobDetail, facts: WhyFacts): WhyReason[] {
+  const stops = [...down(facts), ...paused(facts)];
+  if (!isOverdue(job, facts.queue, facts.nowMs)) return [...stops, ...waiting(job, facts), ...facts.limits];
+  const ended = waiting(job, facts).filter(({ kind }) => kind !== 'notDue');
+  const overdue = { kind: 'overdue', dueAtMs: job.runAtMs } as const;
+  return [...stops, overdue, ...ended, ...facts.limits, ...workerReasons(job, facts)];
+}
+
 function ready(job: JobDetail, facts: WhyFacts): WhyReason[] {
-  const reasons = [
+  const reasons: WhyReason[] = [
     ...down(facts),
     ...paused(facts),
     ...facts.limits,
     ...workerReasons(job, facts),
     ...place(job, facts),
   ];
-  return reasons.length === 0 ? [{ kind: 'next' }] : reasons;
+  if (reasons.length === 0) reasons.push({ kind: 'next' });
+  return facts.workers === undefined ? [...reasons, { kind: 'workersUnknown' }] : reasons;
 }
 
 /** `ahead` ignores turns, so in a queue with groups it says nothing about when the job starts. */

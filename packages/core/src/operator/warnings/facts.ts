@@ -18,7 +18,7 @@ import { holdingQueues } from '../../flows/retention/dead-members.js';
 import { readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { type RecentWork, readRecentWork, type Tally, tallyKey } from '../../history/recent-work.js';
 import { HOUR_MS } from '../../history/slots.js';
-import { isPresent } from '../../worker/present-workers.js';
+import { hasDueJobs, isPresent } from '../../worker/present-workers.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import type { Redaction } from '../redaction/redaction.js';
@@ -61,7 +61,7 @@ export interface Facts extends Sources {
   readonly queues: readonly QueueSummary[];
   /** `undefined` if the store does not track workers. */
   readonly workers: readonly WorkerSummary[] | undefined;
-  /** The number of queues with ready jobs if no worker at all is running, and otherwise 0. */
+  /** The number of queues with due jobs if no worker at all is running, and otherwise 0. */
   readonly abandonedQueues: number;
   /** The queues that have dead jobs, and whose ordered groups wait for those. */
   readonly holdingQueues: ReadonlySet<string>;
@@ -86,6 +86,7 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
   const names = queues.map(({ name }) => name);
   const lastHour = { fromMs: nowMs - HOUR_MS };
   const workers = await knownWorkers(store).then((all) => all && visibleWorkers(all));
+  const log = await logReport(store);
   const withDeadJobs = queues.filter(({ counts }) => counts.dead > 0).map(({ name }) => name);
   const isAbandoned = workers?.every((worker) => !isPresent(worker, nowMs));
   return {
@@ -94,9 +95,10 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
     store: storeView(store, {
       queues: async (wanted = names) => queues.filter(({ name }) => wanted.includes(name)),
       workers: async () => workers ?? [],
+      ...(log && { storage: async () => log }),
     }),
     workers,
-    abandonedQueues: isAbandoned ? queues.filter(({ counts, paused }) => counts.ready > 0 && !paused).length : 0,
+    abandonedQueues: isAbandoned ? queues.filter(hasDueJobs).length : 0,
     holdingQueues: withDeadJobs.length > 0 ? await holdingQueues(store, withDeadJobs) : new Set(),
     nowMs,
     openAlerts,
@@ -108,7 +110,7 @@ export async function readFacts(sources: Sources, openAlerts: readonly OpenAlert
       store.capabilities.kind === 'log' ? await readLeaseExpiries(store, lastHour, 'leaseInterrupted') : [],
     errors: await views.errors.recent(nowMs - RECENT_MS, ITEMS_PER_KIND_MAX),
     metrics: await store.metrics(),
-    log: await logReport(store),
+    log,
     retention: await store.retentionInForce(),
     scheduleWarnings: await views.schedules.warnings(),
     failingSchedules: await views.schedules.failing(),

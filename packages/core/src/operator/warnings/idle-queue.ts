@@ -1,9 +1,10 @@
 import type { JobRow, QueueSummary } from '@holdfast/contract';
 import { MINUTE_MS } from '../../history/slots.js';
-import { handlesName, presentWorkers } from '../../worker/present-workers.js';
-import { type Facts, findTally } from './facts.js';
+import { handlesName, oldestDueAtMs, presentWorkers } from '../../worker/present-workers.js';
+import { type Facts, findTally, leasesOf } from './facts.js';
 import { EARLY_SUFFIX, type Finding } from './finding.js';
-import { counted, duration } from './phrases.js';
+import { jobsPath } from './job-paths.js';
+import { counted, duration, queuePath } from './phrases.js';
 import { advancedAtMs } from './progress.js';
 import { configured, LASTING_MS, threshold } from './thresholds.js';
 import { describeBacklog, lacksHandler, stalled, type Waiting, waitingSince } from './waiting-jobs.js';
@@ -13,11 +14,12 @@ const RELAPSE_MS = 3 * MINUTE_MS;
 /** With more queues than this, an outage of all workers is listed as one problem, so that it hides no other. */
 const SEPARATE_QUEUES_MAX = 5;
 
-/** Jobs are ready and none runs, although no limit holds them. */
+/** Jobs are due and none runs, although no limit holds them. */
 export async function idleQueue(facts: Facts, summary: QueueSummary): Promise<Finding[]> {
   if (isBusy(facts, summary)) return [];
-  const runnable =
-    (await waitingSince(facts, summary, idleAtMs(facts, summary)))?.filter((each) => !isHeld(each)) ?? [];
+  const examples = await waitingSince(facts, summary, idleAtMs(facts, summary));
+  if (examples?.length === 0 && hasNoWorker(facts, summary)) return [await idleFinding(facts, summary, [])];
+  const runnable = examples?.filter((each) => !isHeld(each)) ?? [];
   return runnable.every(lacksHandler)
     ? Promise.all(runnable.map((each) => idleFinding(facts, summary, [each], each.job.name)))
     : [await idleFinding(facts, summary, runnable)];
@@ -34,6 +36,29 @@ export async function idleNames(facts: Facts, summary: QueueSummary): Promise<Fi
   return Promise.all(examples.map((each) => idleFinding(facts, summary, [each], each.job.name)));
 }
 
+/** Only a running process ends an overdue lease, so the jobs of one that was killed wait like overdue retries. */
+export function abandonedRuns(facts: Facts, { name: queue, counts, paused }: QueueSummary): Finding[] {
+  // Renewals are not in a log's files.
+  if (facts.workers === undefined || paused !== undefined) return [];
+  const leases = leasesOf(facts, queue);
+  // A log's next owner ends such leases at once, whereas a database lets them run out.
+  const idleMs = Math.min(
+    ...leases.map(({ leasedAtMs, remainingMs }) => (facts.log?.isUnowned ? facts.nowMs - leasedAtMs : -remainingMs)),
+  );
+  if (leases.length === 0 || idleMs < threshold(facts, 'idleMs', queue)) return [];
+  return [
+    {
+      ...stalled(queue, [{ job: leases[0]! }]),
+      kind: 'nobodyWorks',
+      ready: counts.ready,
+      oldestReadyAtMs: facts.nowMs - idleMs,
+      isEarly: configured(facts, 'idleMs', queue) === undefined && idleMs < LASTING_MS,
+      text: `${counted(leases.length, 'job')} in ${queue} stopped running, and no process has taken over. Check that the application is running.`,
+      path: jobsPath({ queue, state: 'leased', job: leases[0]!.id }),
+    },
+  ];
+}
+
 /**
  * Updates the findings of an earlier examination without a read. An idle queue that has no worker is presumed to be
  * stalled, unless it has been examined since it became idle.
@@ -44,13 +69,17 @@ export async function withPresumedIdleness(
   findings: readonly Finding[],
   examinedAtMs: number,
 ): Promise<readonly Finding[]> {
-  const { workers, nowMs } = facts;
-  const { name, paused, oldestReadyAtMs = Infinity } = summary;
+  const { name, paused } = summary;
+  const dueAtMs = oldestDueAtMs(summary);
   const others = findings.filter(({ kind, subject }) => kind !== 'nobodyWorks' || subject !== undefined);
-  if (paused || oldestReadyAtMs > idleAtMs(facts, summary) || isBusy(facts, summary)) return others;
-  const idleFromMs = Math.max(oldestReadyAtMs, advancedAtMs(facts, summary)) + threshold(facts, 'idleMs', name);
-  const isPresumed = examinedAtMs < idleFromMs && workers && presentWorkers(workers, name, nowMs).length === 0;
+  if (paused || dueAtMs > idleAtMs(facts, summary) || isBusy(facts, summary)) return others;
+  const idleFromMs = Math.max(dueAtMs, advancedAtMs(facts, summary)) + threshold(facts, 'idleMs', name);
+  const isPresumed = examinedAtMs < idleFromMs && hasNoWorker(facts, summary);
   return isPresumed || others.length < findings.length ? [...others, await idleFinding(facts, summary, [])] : others;
+}
+
+function hasNoWorker({ workers, nowMs }: Facts, { name }: QueueSummary): boolean {
+  return workers !== undefined && presentWorkers(workers, name, nowMs).length === 0;
 }
 
 function idleAtMs(facts: Facts, { name }: QueueSummary): number {
@@ -78,7 +107,7 @@ async function idleFinding(
   subject?: string,
 ): Promise<Finding> {
   const { nowMs, work, openAlerts } = facts;
-  const { name: queue, counts, oldestReadyAtMs = 0 } = summary;
+  const { name: queue, counts } = summary;
   const { alert, ...fields } = stalled(queue, examples, subject);
   const earlier = openAlerts.find(({ incident }) => incident === alert?.incident + EARLY_SUFFIX)?.evidence?.idle;
   // Stored evidence is up to a minute old.
@@ -93,7 +122,8 @@ async function idleFinding(
     ...fields,
     kind: 'nobodyWorks',
     ready: counts.ready,
-    oldestReadyAtMs,
+    oldestReadyAtMs: Math.min(oldestDueAtMs(summary), nowMs),
+    ...(examples.length === 0 && summary.overdue && { path: queuePath(queue) }),
     isEarly: configured(facts, 'idleMs', queue) === undefined && !(await isLasting()),
     text: describeIdleness(facts, summary, examples),
     cause,
@@ -111,7 +141,8 @@ function describeIdleness(facts: Facts, summary: QueueSummary, examples: readonl
   if (example && isBusy(facts, summary))
     return `A job in ${summary.name} has waited ${duration(nowMs - example.job.runAtMs)}. ${example.cause}`;
   const ofQueue = `No job is running in ${summary.name}. ${describeBacklog(facts, summary, examples)}`;
-  const extent = abandonedQueues > 1 ? `, and ${counted(abandonedQueues, 'queue')} have ready jobs` : '';
+  const jobs = facts.queues.some(({ overdue }) => overdue) ? 'ready or overdue jobs' : 'ready jobs';
+  const extent = abandonedQueues > 1 ? `, and ${counted(abandonedQueues, 'queue')} have ${jobs}` : '';
   return abandonedQueues === 0 ? ofQueue : `No worker is running${extent}. ${ofQueue}`;
 }
 
@@ -122,7 +153,7 @@ async function hasLastingWait(
   name?: string,
 ): Promise<boolean> {
   const atMs = facts.nowMs - LASTING_MS;
-  if (examples.length === 0) return (summary.oldestReadyAtMs ?? Infinity) <= atMs;
+  if (examples.length === 0) return oldestDueAtMs(summary) <= atMs;
   if (examples.some(({ job }) => job.runAtMs <= atMs)) return true;
   // In a large backlog, the examples are among the newest jobs that have waited for `idleMs`.
   const older = await waitingSince(facts, summary, atMs, (job) => job.name === (name ?? job.name));

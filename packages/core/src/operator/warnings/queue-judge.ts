@@ -16,6 +16,8 @@ import { RECENT_MS } from './thresholds.js';
 const WORST_QUEUES = 5;
 /** After this many reads for the other queues, a check begins no further examination. */
 const READS_MAX = 200;
+/** An open dashboard asks for checks more often than this. */
+const CHECK_GAP_MS_MAX = 60_000;
 const POSTPONED = new Error('The check has used up its reads.');
 
 interface Examination {
@@ -47,6 +49,9 @@ export class QueueJudge {
   readonly #preferred = new Set<string>();
   readonly #options: JudgeOptions;
   #checks = 0;
+  #checkedAtMs = -Infinity;
+  /** When the current series of checks began. Before that, the queues took no turns. */
+  #watchedFromMs = -Infinity;
 
   constructor(options: JudgeOptions = {}) {
     this.#options = options;
@@ -59,6 +64,8 @@ export class QueueJudge {
 
   async judge(facts: Facts): Promise<Judgement> {
     const check = ++this.#checks;
+    if (facts.nowMs - this.#checkedAtMs > CHECK_GAP_MS_MAX) this.#watchedFromMs = facts.nowMs;
+    this.#checkedAtMs = facts.nowMs;
     const steps = await readFailingSteps(facts.store);
     const ranked = facts.queues.toSorted((one, other) => jobsAtStake(other) - jobsAtStake(one));
     const lastOf = ({ name }: QueueSummary): Examination | undefined => this.#examinations.get(name);
@@ -88,7 +95,7 @@ export class QueueJudge {
         if (error !== POSTPONED) throw error;
         const { atMs = -Infinity, findings = [] } = lastOf(queue) ?? {};
         const isRecent = facts.nowMs - atMs < RECENT_MS;
-        if (!isRecent) unexamined.add(queue.name);
+        if (!isRecent || atMs < this.#watchedFromMs) unexamined.add(queue.name);
         const presumed = await withPresumedIdleness(facts, queue, isRecent ? findings : [], isRecent ? atMs : 0);
         byQueue.set(
           queue,

@@ -4,27 +4,36 @@ import type {
   JobFilter,
   JobId,
   JobRow,
+  JobState,
   JobStore,
-  Page,
-  PageRequest,
   QueueSummary,
 } from '@holdfast/contract';
-import { limitsInForce, readPages, STORE_LIMITS } from '@holdfast/contract/internal';
+import { knownWorkers, limitsInForce, STORE_LIMITS } from '@holdfast/contract/internal';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
 import { LimitTable } from '../../queue-settings/limits/limit-table.js';
 import { hasCallback } from '../../steps/storage/step-records.js';
+import { presentWorkers } from '../../worker/present-workers.js';
 import { isInWait, readProgress } from '../steps/step-progress.js';
 import { storedSteps } from '../views/job-steps.js';
 
 /** Separates the waits that a person or a step intends from all others. Warnings and the health check share it. */
 
-/** If this many pages of old jobs all wait as intended, the rest are assumed to do so too. */
+/** A search stops after this many pages of old jobs that all wait as intended. */
 const PAGES_MAX = 100;
+/** The most groups that a store can leave out of a page of examples. */
+const EXCEPTED_GROUPS_MAX = 10_000;
 const EXAMPLES_MAX = 5;
 
+interface Search {
+  readonly store: JobStore;
+  readonly summary: QueueSummary;
+  readonly oldAtMs: number;
+  readonly skipHeldGroups: boolean;
+}
+
 /**
- * Looks for jobs that have been ready since `oldAtMs`, although nothing intends that.
- * @returns `undefined` if no such job exists. The list is empty if too many newer jobs hide them.
+ * Looks for jobs that have been due since `oldAtMs`, although nothing intends that.
+ * @returns `undefined` if no such job exists. The list is empty if too many other jobs hide them.
  */
 export async function findStalledJob(
   store: JobStore,
@@ -32,35 +41,56 @@ export async function findStalledJob(
   oldAtMs: number,
   { skipHeldGroups = false } = {},
 ): Promise<{ jobs: JobRow[] } | undefined> {
-  const { name: queue, paused, oldestReadyAtMs = Number.POSITIVE_INFINITY } = summary;
-  if (paused !== undefined || oldestReadyAtMs > oldAtMs) return undefined;
-  const filter = { queue, state: 'ready', enqueuedBeforeMs: Math.floor(oldAtMs) + 1 } as const;
-  const intended = new Set<string | undefined>();
-  const read = (request: PageRequest): Promise<Page<JobRow>> => {
+  const { paused, counts, overdue, oldestReadyAtMs = Infinity } = summary;
+  if (paused !== undefined) return undefined;
+  const search = { store, summary, oldAtMs, skipHeldGroups };
+  // An overdue job comes first, because the ready jobs of its ordered group only wait for it.
+  const late =
+    overdue && overdue.sinceMs <= oldAtMs ? await findIn(search, 'scheduled', overdue.count.value) : undefined;
+  if (late?.jobs.length || oldestReadyAtMs > oldAtMs) return late;
+  return (await findIn(search, 'ready', counts.ready)) ?? late;
+}
+
+async function findIn(search: Search, state: JobState, count: number): Promise<{ jobs: JobRow[] } | undefined> {
+  const { store, summary, oldAtMs } = search;
+  const filter = { queue: summary.name, state, enqueuedBeforeMs: Math.floor(oldAtMs) + 1 };
+  const limit = STORE_LIMITS.pageRowsMax;
+  const intended = new Set<string>();
+  let cursor: string | undefined;
+  /** The number of groups that were known to wait as intended when the current pass over the jobs began. */
+  let known = 0;
+  for (let pages = 0; pages < PAGES_MAX && known + limit <= EXCEPTED_GROUPS_MAX; pages++) {
     // The groups of the last page are the likeliest to fill the next one.
-    const exceptGroups = [...intended].slice(-request.limit).filter((group) => group !== undefined);
-    return store.browse(filter, { ...request, examples: { dueByMs: Math.ceil(oldAtMs), exceptGroups } });
-  };
-  for await (const page of readPages(read, PAGES_MAX)) {
-    const old = page.rows.filter(({ runAtMs, group }) => runAtMs <= oldAtMs && !intended.has(group)).reverse();
+    const exceptGroups = [...intended].filter((_, index) => index < known || index >= intended.size - limit);
+    const examples = { dueByMs: Math.ceil(oldAtMs), exceptGroups };
+    const page = await store.browse(filter, { limit, examples, ...(cursor !== undefined && { cursor }) });
+    const isOpen = ({ group }: JobRow): boolean => group === undefined || !intended.has(group);
+    const old = page.rows.filter((row) => row.runAtMs <= oldAtMs && !row.suspended && isOpen(row)).reverse();
     const groups = [...new Set(old.flatMap(({ group }) => group ?? []))];
-    for await (const group of waitingAsIntended(store, queue, groups, oldAtMs, skipHeldGroups)) intended.add(group);
-    const first = old.find(({ group }) => !intended.has(group));
+    for await (const group of waitingAsIntended(search, groups)) intended.add(group);
+    const first = old.find(isOpen);
     // The groups after that of the first job have not been examined.
     if (first) return { jobs: old.filter(({ group }) => group === undefined || group === first.group) };
-    if (page.next === undefined) return undefined;
+    cursor = page.next;
+    if (cursor !== undefined) continue;
+    // A store that reads only the front of a long queue reaches further once the intended groups are left out.
+    const hasSeenAll = page.scan?.exhausted ?? count <= STORE_LIMITS.pageScanDefault;
+    if (hasSeenAll || intended.size === known) return undefined;
+    known = intended.size;
   }
-  return intended.size > 0 ? undefined : { jobs: [] };
+  return intended.size > 0 && (await mayHaveWorker(search)) ? undefined : { jobs: [] };
+}
+
+/** A worker since `oldAtMs` would have taken the unread jobs that can run. Without one, they may be stalled. */
+async function mayHaveWorker({ store, summary, oldAtMs }: Search): Promise<boolean> {
+  const workers = await knownWorkers(store);
+  return workers === undefined || presentWorkers(workers, summary.name, oldAtMs).length > 0;
 }
 
 /** Yields the groups in order, up to the first that is neither paused nor behind an intended wait. */
-async function* waitingAsIntended(
-  store: JobStore,
-  queue: string,
-  groups: readonly string[],
-  oldAtMs: number,
-  skipHeldGroups: boolean,
-): AsyncGenerator<string> {
+async function* waitingAsIntended(search: Search, groups: readonly string[]): AsyncGenerator<string> {
+  const { store, summary, oldAtMs, skipHeldGroups } = search;
+  const queue = summary.name;
   if (groups.length === 0) return;
   const scopes = groups.map((group) => ({ kind: 'group', queue, group }) as const);
   const defaults = { kind: 'groups', queue } as const;
@@ -74,10 +104,12 @@ async function* waitingAsIntended(
   );
   for (const [index, scope] of scopes.entries()) {
     const head = heads[index];
+    // Only the job itself shows whether its wait is overdue.
+    const isWaiting = head && summary.overdue === undefined && isInWait(head, progress.get(head.id));
     const isIntended =
       settings.of(scope).paused ||
       (skipHeldGroups && head?.state === 'dead') ||
-      (head && (isInWait(head, progress.get(head.id)) || (await hasWaited(store, head.id, oldAtMs))));
+      (head && (isWaiting || (await hasWaited(store, head.id, oldAtMs))));
     if (!isIntended) return;
     yield scope.group;
   }

@@ -1,5 +1,5 @@
 /** The example jobs of a stall, and why they are not running. */
-import type { JobDetail, JobRow, QueueSummary, WhyReason } from '@holdfast/contract';
+import type { JobDetail, JobRow, QueueSummary, Total, WhyReason } from '@holdfast/contract';
 import { whyFacts, whyNotRunning } from '../views/why-not-running.js';
 import type { Facts } from './facts.js';
 import { type Finding, type JobFinding, STALL_CONFIRM_MS } from './finding.js';
@@ -10,6 +10,7 @@ import { findStalledJob, firstOfEachName } from './stalled-jobs.js';
 
 /** No cause names a group, because its key may be redacted. */
 const CAUSES: Partial<Record<WhyReason['kind'], string>> = {
+  overdue: 'is due, but no process has made it ready',
   noHandler: 'has no worker that handles it',
   workersPaused: 'waits because its workers are paused',
   workersBusy: 'waits because all workers are busy',
@@ -45,21 +46,33 @@ export async function waitingSince(
 }
 
 export function describeBacklog({ nowMs }: Facts, summary: QueueSummary, [example]: readonly Waiting[]): string {
-  const { counts, oldestReadyAtMs = nowMs } = summary;
-  const jobs = counts.ready === 1 ? 'Its ready job' : `The oldest of ${counted(counts.ready, 'ready job')}`;
-  return `${jobs} has waited ${duration(nowMs - oldestReadyAtMs)}. ${example?.cause ?? ''}`.trim();
+  const { counts, overdue, oldestReadyAtMs = nowMs } = summary;
+  const ready = { value: counts.ready, relation: 'exact' } as const;
+  const sentences = [
+    counts.ready > 0 && `${oldestOf(ready, 'ready job')} has waited ${duration(nowMs - oldestReadyAtMs)}.`,
+    overdue && `${oldestOf(overdue.count, 'overdue job')} was due ${duration(nowMs - overdue.sinceMs)} ago.`,
+    example?.cause,
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+function oldestOf({ value, relation }: Total, noun: string): string {
+  if (relation !== 'exact') return `The oldest of at least ${counted(value, noun)}`;
+  return value === 1 ? `Its ${noun}` : `The oldest of ${counted(value, noun)}`;
 }
 
 /** The fields that all findings about a stall share. Without a `subject`, the stall is that of the whole queue. */
 export function stalled(
   queue: string,
-  examples: readonly { job: Pick<JobRow, 'id' | 'name'> }[],
+  examples: readonly { job: Pick<JobRow, 'id' | 'name'> & Partial<Pick<JobRow, 'state'>> }[],
   subject?: string,
 ): JobFinding {
   const job = examples[0]?.job;
   const jobName = examples.length === 1 ? job?.name : undefined;
   const alert = { incident: stallIncident(queue, subject), evidence: { jobId: job?.id }, confirmMs: STALL_CONFIRM_MS };
-  const path = jobsPath({ queue, state: 'ready', name: subject, job: job?.id });
+  // No filter separates overdue jobs from those that are due later.
+  const path =
+    job?.state === 'scheduled' ? jobPath(job.id) : jobsPath({ queue, state: 'ready', name: subject, job: job?.id });
   return { queue, jobName, subject, jobId: job?.id, severity: 'critical', path, alert };
 }
 
@@ -93,7 +106,8 @@ export async function explain(facts: Facts, id: string): Promise<Waiting | undef
   const [first] = reasons;
   const cause = first && CAUSES[first.kind === 'noHandler' && first.pausedWorkers ? 'workersPaused' : first.kind];
   const headId = reason('behindInGroup')?.jobId;
-  const awaited = headId === undefined ? (job.state === 'scheduled' ? job : undefined) : await store.job(headId);
+  const isScheduled = job.state === 'scheduled' && reason('overdue') === undefined;
+  const awaited = headId === undefined ? (isScheduled ? job : undefined) : await store.job(headId);
   const ofAwaited = await failureOf(facts, awaited);
   const blocker = ofAwaited ?? (awaited === job ? await failureBelow(facts, id) : undefined);
   const predicate = blocker ? describeBlocker(job, blocker, ofAwaited === undefined) : (cause ?? 'is still waiting');

@@ -2,6 +2,7 @@ import { backgroundTasksOf } from '@holdfast/contract/internal';
 import { memoryStore, SeededRandom, VirtualClock } from '@holdfast/testing';
 import { expect, it, vi } from 'vitest';
 import { startHistory } from '../../history/start-history.js';
+import { Queue } from '../../producer/queue.js';
 import { startWorker } from '../../start-worker.js';
 import { Operator } from '../start-operator.js';
 
@@ -76,4 +77,40 @@ it('does not take retried steps for failed jobs after a log has restored its cou
   const storage = async () => ({ recovery: { kind: 'clean', atMs: clock.now() } });
   Object.assign(store, { capabilities: { ...store.capabilities, kind: 'log' }, storage });
   expect((await new Operator({ store, clock, warn: expect.unreachable }).warnings.list()).items).toEqual([]);
+});
+
+it('lists a queue as unchecked while the check fails', async () => {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '1' }]);
+  const { queueList } = new Operator({ store, clock, warn: expect.unreachable });
+  vi.spyOn(store, 'metrics').mockRejectedValueOnce(new Error('Timed out'));
+  expect((await queueList.page({})).queues).toMatchObject([{ isUnchecked: true }]);
+  expect((await queueList.page({})).queues[0]).not.toHaveProperty('isUnchecked');
+});
+
+it('does not take the turns of a dashboard that was closed for a current check', async () => {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  await store.enqueue(Array.from({ length: 100 }, (_, index) => ({ queue: `q${index}`, name: 'send', payload: '1' })));
+  await clock.advance(120_000);
+  const { warnings } = new Operator({ store, clock, warn: expect.unreachable });
+  await vi.waitUntil(async () => (await warnings.list()).unexaminedQueues === undefined, { interval: 0 });
+  await clock.advance(300_000);
+  expect((await warnings.list()).unexaminedQueues).toBeGreaterThan(0);
+});
+
+it('assumes that more groups than it can read wait as intended only while their queue has a worker', async () => {
+  const clock = new VirtualClock();
+  const store = memoryStore({ clock, random: new SeededRandom(1) });
+  await new Queue('mail', { store }).pauseGroup('acme', { forMs: 3_600_000 });
+  await store.enqueue([{ queue: 'mail', name: 'send', payload: '1', group: 'acme' }]);
+  const page = await store.browse({ queue: 'mail' }, { limit: 1 });
+  vi.spyOn(store, 'browse').mockResolvedValue({ ...page, next: 'more' });
+  await clock.advance(360_000);
+  const { warnings } = new Operator({ store, clock, warn: expect.unreachable });
+  expect((await warnings.listAll()).problems).toEqual({ critical: 1, warning: 0 });
+  startWorker({ store, clock, queue: 'mail', handler() {} });
+  await clock.advance(1000);
+  expect((await warnings.listAll()).problems).toBeUndefined();
 });

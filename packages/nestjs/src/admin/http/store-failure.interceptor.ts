@@ -1,8 +1,8 @@
+import { unlessFailed } from '@holdfast/core/internal';
 import { Operator } from '@holdfast/core/internal/operator';
 import { type CallHandler, type ExecutionContext, Injectable, type NestInterceptor } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import { from, lastValueFrom, type Observable } from 'rxjs';
-import { unlessFailed } from '../../connection/unless-failed.js';
 import type { AdminRequest } from './admin-request.js';
 
 /** Marks a route that does not wait for the store, and so stays available when the store has failed. */

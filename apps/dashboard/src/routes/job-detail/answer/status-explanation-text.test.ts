@@ -54,6 +54,7 @@ const reasons: readonly (readonly [WhyReason, RegExp])[] = [
   [{ kind: 'workersBusy', workers: 1, busy: 10 }, /^The only worker that can run it is busy with 10 jobs\.$/],
   [{ kind: 'behind', jobs: { value: 312, relation: 'atLeast' } }, /^It is waiting behind at least 312 ready jobs\.$/],
   [{ kind: 'next' }, /^It is next in line/],
+  [{ kind: 'overdue', dueAtMs: NOW - 58 * 60_000 }, /^It was due 58.* ago \(.*\), but no process has made it ready/],
   [
     {
       kind: 'leased',

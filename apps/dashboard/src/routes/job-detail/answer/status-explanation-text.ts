@@ -4,6 +4,9 @@ import { formatCount, formatNoun, formatTotal } from '../../../format/number.js'
 import { formatAge, formatMoment } from '../../../format/time.js';
 import { visibleText } from '../../../format/untrusted-text.js';
 
+/** A countdown ends before the page is refreshed, so a time that has just passed is still "now". */
+const JUST_DUE_MS = 10_000;
+
 export const statusText = {
   title: 'Why is it not running?',
   running: 'Running',
@@ -49,9 +52,13 @@ export function explainReason(reason: WhyReason, nowMs: number, messages: readon
     case 'waitsInStep':
       return stepSentence(reason, nowMs, messages);
     case 'notDue':
-      return `It is due ${moment(reason.dueAtMs, nowMs)}.`;
+      return `It ${due(reason.dueAtMs, nowMs)}.`;
+    case 'overdue':
+      return `It ${due(reason.dueAtMs, nowMs)}, but no process has made it ready.`;
+    case 'workersUnknown':
+      return 'The log’s files do not show whether a worker is running.';
     case 'retry':
-      return `The next attempt is due ${moment(reason.dueAtMs, nowMs)}.`;
+      return `The next attempt ${due(reason.dueAtMs, nowMs)}.`;
     case 'workersPaused':
       return `${capableWorkersAre(reason.workers)} paused. A worker resumes when the application raises its concurrency above 0.`;
     case 'noHandler':
@@ -90,7 +97,7 @@ function capableWorkersAre(count: number): string {
 type Reason<Kind extends WhyReason['kind']> = Extract<WhyReason, { readonly kind: Kind }>;
 
 const FIRST_JOB: Readonly<Record<Reason<'behindInGroup'>['jobState'], string>> = {
-  scheduled: 'the first one is not due yet.',
+  scheduled: 'the first one is not ready yet.',
   ready: 'the first one has not started yet.',
   leased: 'the first one is still running.',
   dead: 'the first one is dead. Retry or delete that job to let the group continue.',
@@ -113,6 +120,7 @@ function stepSentence(
 ): string {
   const subject = `The step “${visibleText(step)}”`;
   if (untilMs === undefined) return `${subject} is waiting for its jobs to end.`;
+  if (isPast(untilMs, nowMs)) return `${subject} was due to continue ${moment(untilMs, nowMs)}.`;
   if (stepKind === 'receive') {
     const names = [...new Set(messages)].map((name) => `“${visibleText(name)}”`).join(' or ');
     return `${subject} is waiting for a message${names && `: ${names}`}. It times out ${moment(untilMs, nowMs)}.`;
@@ -138,7 +146,16 @@ function pausedSentence(subject: string, { actor, sinceMs, untilMs, reason }: Qu
   return `${subject} was paused by ${visibleText(actor)} at ${formatMoment(sinceMs, nowMs)}, ${until}${why}`;
 }
 
+function due(atMs: number, nowMs: number): string {
+  return `${isPast(atMs, nowMs) ? 'was' : 'is'} due ${moment(atMs, nowMs)}`;
+}
+
+function isPast(atMs: number, nowMs: number): boolean {
+  return nowMs - atMs > JUST_DUE_MS;
+}
+
 function moment(atMs: number, nowMs: number): string {
+  if (isPast(atMs, nowMs)) return `${formatAge(nowMs - atMs)} ago (${formatMoment(atMs, nowMs)})`;
   return atMs <= nowMs ? 'now' : `in ${formatAge(atMs - nowMs)} (${formatMoment(atMs, nowMs)})`;
 }
 

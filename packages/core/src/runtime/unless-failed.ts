@@ -1,10 +1,7 @@
-import { type JobStore, StoreFailedError, type StoreHealth } from '@holdfast/contract';
-import { type LogStore } from '@holdfast/core';
+import { StoreFailedError, type StoreHealth } from '@holdfast/contract';
+import type { ObservableStore } from './health-log.js';
 
 type Outcome = StoreFailedError['outcome'];
-
-/** A store that may report its health changes and warnings, as the log store does. */
-export type ObservableStore = JobStore & Partial<Pick<LogStore, 'onHealthChange' | 'onWarning'>>;
 
 /**
  * Runs a query, but gives up as soon as the store reports that it has failed. Calls to a shared log wait for as long as
