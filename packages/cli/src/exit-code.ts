@@ -12,7 +12,7 @@ export const EXIT = {
   unknownFormat: 4,
   /** Nothing was attempted, for example because the log is in use or the target is not empty. */
   rejected: 5,
-  /** `status` has found warnings, but no critical problem. */
+  /** `status` has found warnings or could not make a check, but has found no critical problem. */
   warning: 6,
   /** `status` has found a critical problem. */
   critical: 7,

@@ -22,11 +22,12 @@ export class Runner {
   /** Keeps the store that `input` names open while the action runs. */
   async onStore<Input extends StoreCommand<string>>(
     access: 'read' | 'write',
-    action: (input: Input, store: JobStore, context: CommandContext) => Outcome,
+    action: (input: Input, store: JobStore, context: CommandContext, connectionError?: string) => Outcome,
     input: NoInfer<Input>,
   ): Promise<void> {
     const { runOnStore } = await import('../source/run-on-store.js');
-    const work = async (store: JobStore) => (await action(input, store, this.context)) ?? EXIT.ok;
+    const work = async (store: JobStore, connectionError?: string) =>
+      (await action(input, store, this.context, connectionError)) ?? EXIT.ok;
     this.exitCode = await runOnStore(input, access, this.context, work);
   }
 }

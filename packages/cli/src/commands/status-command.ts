@@ -9,7 +9,8 @@ export function defineStatus(program: Command, runner: Runner): void {
       prints the numbers of retrying jobs, the largest ordered groups that wait for them, the leases lost in the last
       hour, and the latency of a log's fsyncs or a database's commits.
 
-      Exits with 7 if a problem is critical, with 6 if there are only warnings, and otherwise with 0.
+      Exits with 7 if a problem is critical, with 6 if there are only warnings or if it cannot connect to the
+      application that shares the log, and otherwise with 0.
 
       It judges by the default thresholds, and adds the alerts that your application has open.
       Times are in UTC. ${READS}`)

@@ -5,7 +5,9 @@ import {
   type LeasedJob,
   StoreClosedError,
   StoreFailedError,
+  type StoreHealth,
 } from '@holdfast/contract';
+import { failureOf, healthOf } from '../source/application-store.js';
 
 /** The ways to use a log directory. At least one is open at any time. */
 export interface DirectoryStores {
@@ -19,10 +21,14 @@ export interface DirectoryStores {
 
 export interface FollowOptions {
   readonly initial: DirectoryStores;
+  /** Why the application did not respond when `initial` was opened. */
+  readonly failure?: string | undefined;
   /** Resolves to `undefined` if no process shares the directory. */
   connect(): Promise<JobStore | undefined>;
   /** @param failure why the connection is unusable */
   openView(failure: string | undefined): Promise<JobStore>;
+  /** Whether an application is running. If so, an unusable connection means that the store has failed. */
+  isShared(): boolean;
   onConnected(): void;
   /** Receives a failure to switch stores. The switch is tried again at the next check. */
   onError(error: unknown): void;
@@ -46,6 +52,7 @@ export function followApplication(options: FollowOptions): JobStore {
   const overrides = {
     claim: (request: ClaimRequest) => follower.claim(request),
     close: () => follower.close(),
+    health: () => follower.health(),
     onEntriesChanged: (namespace: string, listener: () => void) => follower.onEntriesChanged(namespace, listener),
     // A listener would stay attached to one of the stores only.
     onHealthChange: undefined,
@@ -72,16 +79,23 @@ class Follower {
   readonly #pending = new Set<(error: Error) => void>();
   readonly #closing = new AbortController();
   readonly #following: Promise<void>;
+  /** Present while an application is running, but does not respond. */
+  #failure: string | undefined;
 
   constructor(options: FollowOptions) {
     this.#options = options;
     this.#stores = { ...options.initial };
+    this.#failure = options.failure;
     this.#following = this.#follow();
   }
 
   get current(): JobStore {
     const { owned, view, connected } = this.#stores;
     return (owned ?? view ?? connected)!;
+  }
+
+  health(): StoreHealth {
+    return healthOf(this.current, this.#stores.view && this.#failure);
   }
 
   /** Rejects the call if the application becomes unavailable, because a frozen one would never complete it. */
@@ -129,11 +143,20 @@ class Follower {
   async #check(): Promise<void> {
     const stores = this.#stores;
     if (stores.owned !== undefined && !(await hasApplication(stores.owned))) return;
-    stores.connected ??= await this.#options.connect();
-    if (stores.connected === undefined) return;
-    const { status, detail } = stores.connected.health();
+    stores.connected ??= await this.#connect();
+    const { status, detail } = stores.connected?.health() ?? {};
+    this.#failure = status === 'failed' && this.#options.isShared() ? detail : undefined;
     if (status === 'failed') await this.#useView(detail);
-    else if (status !== 'opening') await this.#useConnection();
+    else if (status !== undefined && status !== 'opening') await this.#useConnection();
+  }
+
+  async #connect(): Promise<JobStore | undefined> {
+    try {
+      return await this.#options.connect();
+    } catch (error) {
+      this.#failure = failureOf(error);
+      throw error;
+    }
   }
 
   async #useView(failure: string | undefined): Promise<void> {

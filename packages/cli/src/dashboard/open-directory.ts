@@ -1,12 +1,12 @@
 import { type JobStore, StoreLockedError, StoreOpenError } from '@holdfast/contract';
 import { openLogKeepingFormat } from '@holdfast/core/internal';
-import { findLiveOwner, openLogView, requireLog, sealedLogNotice } from '@holdfast/core/internal/log-tools';
+import { findLiveOwner, isShared, openLogView, requireLog, sealedLogNotice } from '@holdfast/core/internal/log-tools';
 import { CommandError } from '../command-error.js';
 import { EXIT } from '../exit-code.js';
-import { connectToApplication } from '../source/application-store.js';
+import { connectToApplication, failureOf } from '../source/application-store.js';
 import { GUEST_OPTIONS } from '../source/guest-store.js';
 import type { DashboardCommand } from './dashboard-command.js';
-import { type DirectoryStores, followApplication } from './following-store.js';
+import { type DirectoryStores, type FollowOptions, followApplication } from './following-store.js';
 import { READ_ONLY_FLAG, readOnlyNotice } from './read-only-notice.js';
 
 const OWNED =
@@ -25,13 +25,15 @@ export async function openDirectory(
     const store = await openView(directory, READ_ONLY_FLAG);
     return { store, notice: readOnlyNotice(store) };
   }
-  const initial = await openInitial(directory);
+  const { failure, ...initial } = await openInitial(directory);
   let lastError: string | undefined;
   const store = followApplication({
     initial,
+    failure,
     connect: () => connectToApplication(directory),
-    async openView(failure) {
-      const view = await openView(directory, unavailable(failure));
+    isShared: () => isShared(directory),
+    async openView(reason) {
+      const view = await openView(directory, unavailable(reason));
       notify(readOnlyNotice(view));
       return view;
     },
@@ -45,12 +47,12 @@ export async function openDirectory(
   return { store, notice: initial.owned === undefined ? CONNECTED : OWNED };
 }
 
-async function openInitial(directory: string): Promise<DirectoryStores> {
+async function openInitial(directory: string): Promise<DirectoryStores & Pick<FollowOptions, 'failure'>> {
   try {
     const connected = await connectToApplication(directory);
     if (connected !== undefined) return { connected };
   } catch (error) {
-    return { view: await openView(directory, unavailable(messageOf(error))) };
+    return { view: await openView(directory, unavailable(messageOf(error))), failure: failureOf(error) };
   }
   const owner = findLiveOwner(directory);
   if (owner?.certainty === 'sure') return { view: await openView(directory, heldBy(owner.pid)) };

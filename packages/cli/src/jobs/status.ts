@@ -4,6 +4,7 @@ import type { Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { EXIT, type ExitCode } from '../exit-code.js';
 import { operatorOn } from '../operator-actions.js';
+import { unlessOwnerFails } from '../source/application-store.js';
 import type { StoreCommand } from '../source/run-on-store.js';
 import { counted, countText } from '../terminal/format.js';
 import type { Output } from '../terminal/output.js';
@@ -18,7 +19,9 @@ const SYNCS_MS = 900_000;
 const ROWS_MAX = 10;
 const GROUPS_PER_QUEUE_MAX = 50;
 const TONES = { critical: 'bad', warning: 'warning', notice: undefined } as const;
+const NO_PROBLEMS = { critical: 0, warning: 0 };
 
+type Counts = Readonly<typeof NO_PROBLEMS>;
 type Problem = AttentionItem & { readonly command: string | undefined };
 type LostLease = LeasesResponse['expiries'][number];
 
@@ -62,28 +65,36 @@ export async function status(
   command: StoreCommand<'status'>,
   store: JobStore,
   context: CommandContext,
+  connectionError?: string,
 ): Promise<ExitCode> {
+  const { critical, warning } = await unlessOwnerFails(store, () => printStatus(command, store, context));
+  if (critical > 0) return EXIT.critical;
+  // The application may be frozen, which only a connection would have shown.
+  return warning > 0 || connectionError !== undefined ? EXIT.warning : EXIT.ok;
+}
+
+async function printStatus(command: StoreCommand<'status'>, store: JobStore, context: CommandContext): Promise<Counts> {
   const { out, now } = context;
   const operator = await operatorOn(store, context);
   const { views } = operator;
-  const { items, total, problems: counts = { critical: 0, warning: 0 } } = await operator.warnings.listAll();
+  const { items, total, problems: counts = NO_PROBLEMS, workersUnknown } = await operator.warnings.listAll();
   const problems = items.map((item) => ({ ...item, command: commandFor(item.path, command) }));
   const retrying = await retryingQueues(operator);
   const blockedGroups = await blockedGroupsIn(operator, retrying.slice(0, ROWS_MAX));
   const lostLeases = await views.processes.explain((await views.jobs.leases({ fromMs: now() - LEASES_MS })).expiries);
   const syncLatency = await recentSyncs(operator, now() - SYNCS_MS);
   const omitted = total - items.length;
-  if (command.json) out.jsonLines({ ...counts, problems, omitted, retrying, blockedGroups, lostLeases, syncLatency });
+  if (command.json)
+    out.jsonLines({ ...counts, problems, omitted, workersUnknown, retrying, blockedGroups, lostLeases, syncLatency });
   else {
-    printProblems(out, problems, counts, omitted);
+    printProblems(out, problems, counts, { omitted, workersUnknown });
     printRetrying(out, retrying, command);
     if (blockedGroups.length > 0)
       printSection(out, 'Ordered groups behind a failing job:', GROUP_COLUMNS, blockedGroups);
     printSection(out, `Lost leases in the last hour: ${countText(lostLeases.length)}`, LEASE_COLUMNS, lostLeases);
     printSyncs(out, syncLatency, store.capabilities.kind === 'log' ? 'fsync' : 'commit');
   }
-  if (counts.critical > 0) return EXIT.critical;
-  return counts.warning > 0 ? EXIT.warning : EXIT.ok;
+  return counts;
 }
 
 async function retryingQueues({ views }: Operator): Promise<RetryingQueue[]> {
@@ -118,11 +129,12 @@ async function recentSyncs({ store, views }: Operator, fromMs: number): Promise<
 function printProblems(
   out: Output,
   problems: readonly Problem[],
-  { critical, warning }: Readonly<Record<'critical' | 'warning', number>>,
-  omitted: number,
+  { critical, warning }: Counts,
+  { omitted, workersUnknown }: { readonly omitted: number; readonly workersUnknown: true | undefined },
 ): void {
   if (critical + warning > 0) out.line(`Problems: ${countText(critical)} critical, ${counted(warning, 'warning')}`);
   else if (problems.length > 0) out.line('Problems: only notices, which raise no alert');
+  else if (workersUnknown) out.line("The log's files show no problem.");
   else out.line('Nothing needs attention.', 'good');
   for (const problem of problems.filter(({ partOf }) => !problems.some(({ id }) => id === partOf))) {
     const { severity = 'notice' } = problem;
@@ -133,10 +145,13 @@ function printProblems(
     }
   }
   if (omitted > 0) out.line(`  ${countText(omitted)} more not shown.`);
+  if (workersUnknown) out.line('Not checked: whether the application and its workers respond.', 'warning');
 }
 
 /** The summary has a real error, where the text has placeholders. */
-function problemText({ text, summary }: Problem): string {
+function problemText(problem: Problem): string {
+  const { text, summary } = problem;
+  if (problem.kind === 'storeNotOpen' && problem.detail) return `${text} ${problem.detail}`;
   if (summary?.error === undefined) return text;
   const { class: errorClass, message } = summary.error;
   return `${summary.impact}. ${errorClass}${message && `: ${message}`}`;

@@ -29,6 +29,7 @@ it('reads, writes and watches entries after it has switched to the application',
     initial: { view: await openLogView({ directory, because: 'It is a test.' }) },
     connect: () => connectToLogStore({ directory }),
     openView: () => openLogView({ directory, because: 'It is a test.' }),
+    isShared: () => true,
     onConnected: () => {
       isConnected = true;
     },
