@@ -34,6 +34,8 @@ it('summarizes deaths with a real message for as long as a job has one, and send
   expect([await problem(), await alert()]).toEqual(Array(2).fill({ error, impact }));
   await f.advance(20 * 60_000);
   expect(await problem()).toEqual({ error, impact: `${impact}. The alert is still firing` });
+  await f.store.remove({ ids: ids.slice(1) }, { actor: 'ada' });
+  expect((await alert()).impact).toBe('1 job (main) died in work');
   await f.store.remove({ ids }, { actor: 'ada' });
   await f.advance(5 * 60_000);
   expect(await alert()).toEqual({ impact });
