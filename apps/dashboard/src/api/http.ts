@@ -1,6 +1,7 @@
 import type { ServerTime } from '@holdfast/contract';
 import { apiUrl, type QueryParameters } from '../mount.js';
 import { ApiProblem, parseProblem, sessionExpired, timedOut, unreachable } from './problem.js';
+import { newRequestId } from './request-id.js';
 import { serverClock } from './server-clock.js';
 
 /** Timeout for GET requests, so that a hung request is reported and does not block the next poll. */
@@ -18,8 +19,7 @@ export function getJson<Data extends ServerTime>(
 }
 
 /**
- * The custom header protects against CSRF: a form on another site cannot send it.
- * @param signal only for a request that changes nothing
+ * @param signal Required for a request that changes nothing, and only allowed for one.
  * @throws ApiProblem for every failure except an abort
  */
 export function postJson<Data extends ServerTime>(
@@ -27,9 +27,8 @@ export function postJson<Data extends ServerTime>(
   body: unknown,
   signal?: AbortSignal,
 ): Promise<Data> {
-  const headers = { 'Content-Type': 'application/json', 'X-Holdfast-Request': '1' };
-  const init = { method: 'POST', headers, body: JSON.stringify(body) };
-  return request<Data>(apiUrl(segments), init, ACTION_TIMEOUT_MS, signal);
+  const content = { type: 'application/json', body: JSON.stringify(body) };
+  return post<Data>(apiUrl(segments), content, signal);
 }
 
 /** Uploads a JSON Lines file. @throws ApiProblem for every failure. */
@@ -39,8 +38,28 @@ export function postJobFile<Data extends ServerTime>(
   body: ArrayBuffer,
   signal?: AbortSignal,
 ): Promise<Data> {
-  const headers = { 'Content-Type': 'application/vnd.holdfast.jsonl', 'X-Holdfast-Request': '1' };
-  return request<Data>(apiUrl(segments, parameters), { method: 'POST', headers, body }, ACTION_TIMEOUT_MS, signal);
+  const content = { type: 'application/vnd.holdfast.jsonl', body };
+  return post<Data>(apiUrl(segments, parameters), content, signal);
+}
+
+/** `X-Holdfast-Request` protects against CSRF: a form on another site cannot send it. */
+async function post<Data extends ServerTime>(
+  url: URL,
+  { type, body }: { readonly type: string; readonly body: BodyInit },
+  signal: AbortSignal | undefined,
+): Promise<Data> {
+  const action = signal === undefined ? { id: newRequestId(), sentAtMs: serverClock.now() } : undefined;
+  const headers = {
+    'Content-Type': type,
+    'X-Holdfast-Request': '1',
+    ...(action && { 'X-Holdfast-Action-Id': action.id }),
+  };
+  try {
+    return await request<Data>(url, { method: 'POST', headers, body }, ACTION_TIMEOUT_MS, signal);
+  } catch (error) {
+    if (error instanceof ApiProblem) error.action = action;
+    throw error;
+  }
 }
 
 async function request<Data extends ServerTime>(

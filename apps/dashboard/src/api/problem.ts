@@ -9,6 +9,13 @@ const CSRF_ADVICE =
   "If the application requires a CSRF token, exempt the dashboard's path from that check, as its guide shows in " +
   '“Under CSRF middleware”. This is safe, because Holdfast rejects cross-site requests itself.';
 
+/** A request that changes something. The audit trail records its id. */
+export interface SentAction {
+  readonly id: string;
+  /** In server time. */
+  readonly sentAtMs: number;
+}
+
 /** A failed API request, with the server's problem details. `status` is 0 if there was no response. */
 export class ApiProblem extends Error implements Problem {
   readonly type: string;
@@ -17,6 +24,8 @@ export class ApiProblem extends Error implements Problem {
   readonly detail: string;
   readonly code: string;
   readonly requestId: string;
+  /** Absent if the request was only meant to read. */
+  action: SentAction | undefined;
 
   constructor(problem: Problem) {
     super(problem.detail || problem.title);
@@ -49,6 +58,11 @@ export class ApiProblem extends Error implements Problem {
 /** Whether Holdfast has reported that something does not exist. A proxy's 404, as in a deployment, proves nothing. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof ApiProblem && error.status === 404 && error.code !== 'HTTP_404';
+}
+
+/** The action that an error belongs to, if it may have been applied anyway. */
+export function lostAction(error: unknown): SentAction | undefined {
+  return error instanceof ApiProblem && error.outcomeUnknown ? error.action : undefined;
 }
 
 export function isAccessDenied(error: unknown): error is ApiProblem {

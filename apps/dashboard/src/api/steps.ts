@@ -7,9 +7,10 @@ import type {
   StepsResponse,
 } from '@holdfast/contract';
 import { keepPreviousData, queryOptions, useMutation, useQueryClient } from '@tanstack/react-query';
-import type { RefreshOptions } from '../live/refresh.js';
+import { type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
+import { ApiProblem } from './problem.js';
 
 export function stepsQuery(id: string, offset: number, limit: number, refresh: RefreshOptions) {
   return queryOptions({
@@ -32,7 +33,9 @@ export function queueStepsQuery(queue: string, refresh: RefreshOptions) {
 export function retryPreviewQuery(id: string, body: RetryFromBody) {
   return queryOptions({
     queryKey: ['retry-preview', id, body],
-    queryFn: () => postJson<RetryFromResponse>(['jobs', id, 'retry-from'], { ...body, preview: true }),
+    queryFn: ({ signal }) =>
+      postJson<RetryFromResponse>(['jobs', id, 'retry-from'], { ...body, preview: true }, signal),
+    refetchInterval: ({ state: { error } }) => error instanceof ApiProblem && error.retryable && SLOW_REFRESH_MS,
     staleTime: 'static',
     gcTime: 0,
   });

@@ -479,6 +479,8 @@ export interface ActivityEntry {
     readonly priority?: number;
   };
   readonly reason?: string;
+  /** The request's `X-Holdfast-Action-Id` header, by which a client finds the outcome after a lost response. */
+  readonly actionId?: string;
   /** `begun`: the action is in progress, or the server stopped before recording its outcome. */
   readonly status: 'begun' | 'done' | 'failed';
   readonly outcome?: ActionOutcome;

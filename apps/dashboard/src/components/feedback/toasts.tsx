@@ -8,7 +8,9 @@ export interface Toast {
   readonly id: number;
   readonly tone: 'done' | 'notice' | 'failed';
   readonly text: string;
-  readonly detail?: string;
+  readonly detail?: ReactNode;
+  /** Keeps a toast until it is dismissed, like a failure. */
+  readonly isLasting?: true;
   /** An optional button, such as Undo. */
   readonly action?: { readonly label: string; readonly run: () => void };
 }
@@ -23,7 +25,9 @@ const listeners = new Set<() => void>();
 /** Reports the result of an action. Failures stay until they are dismissed, and the others expire. */
 export function showToast(toast: Omit<Toast, 'id'>): void {
   lastId += 1;
-  change([...toasts, { ...toast, id: lastId }].slice(-SHOWN_MAX));
+  const all = [...toasts, { ...toast, id: lastId }];
+  const dropped = all.length > SHOWN_MAX ? toasts.find((shown) => !shown.isLasting) : undefined;
+  change(all.filter((shown) => shown !== dropped));
 }
 
 function change(next: readonly Toast[]): void {
@@ -64,7 +68,7 @@ export function Toasts({ label, dismissLabel, children }: ToastsProps) {
 
 function ToastCard({ toast, dismissLabel }: { readonly toast: Toast; readonly dismissLabel: string }) {
   useEffect(() => {
-    if (toast.tone === 'failed') return undefined;
+    if (toast.tone === 'failed' || toast.isLasting) return undefined;
     const timer = setTimeout(() => dismiss(toast.id), DONE_MS);
     return () => clearTimeout(timer);
   }, [toast]);

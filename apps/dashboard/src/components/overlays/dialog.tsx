@@ -1,11 +1,13 @@
 import { Dialog as Radix } from 'radix-ui';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from 'react';
 import { classNames } from '../class-names.js';
 import { Button } from '../controls/button.js';
 import { Icon } from '../icon.js';
 import styles from './dialog.module.css';
 
 const KEPT_OPEN = 'You have changed this form. To discard your changes, use the close button.';
+
+const Title = createContext('');
 
 interface DialogProps {
   readonly open: boolean;
@@ -42,7 +44,7 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
               </Button>
             </Radix.Close>
           </header>
-          {children}
+          <Title value={title}>{children}</Title>
           {wasKeptOpen && (
             <p role="status" className={styles.keptOpen}>
               {KEPT_OPEN}
@@ -52,6 +54,11 @@ export function Dialog({ open, title, closeLabel, onClose, children, wide = fals
       </Radix.Portal>
     </Radix.Root>
   );
+}
+
+/** The title of the surrounding dialog. */
+export function useDialogTitle(): string {
+  return useContext(Title);
 }
 
 /** Once a field has changed, only a button closes the dialog, and the browser asks before it leaves the page. */

@@ -1,11 +1,17 @@
-import { type FormEvent, type InputHTMLAttributes, type KeyboardEvent, type ReactNode, useId } from 'react';
-import { ApiProblem } from '../../api/problem.js';
+import {
+  type FormEvent,
+  type InputHTMLAttributes,
+  type KeyboardEvent,
+  type ReactNode,
+  useEffect,
+  useId,
+  useRef,
+} from 'react';
 import { Button } from '../../components/controls/button.js';
-import { Banner } from '../../components/feedback/banner.js';
-import { VisibleText } from '../../components/text/visible-text.js';
-import { describeFailure } from './action-failure.js';
+import { FailureBanner, LostBanner } from './action-failure.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
+import { useAttempts } from './use-attempts.js';
 
 const REASON_MAX = 500;
 
@@ -20,27 +26,27 @@ interface ActionFormProps {
   readonly danger?: boolean;
   /** Whether the server deduplicates the request, so that resubmitting is safe. */
   readonly idempotent?: boolean;
-  readonly onSubmit: () => void;
+  /** `requestId` is the same for every attempt at the action. */
+  readonly onSubmit: (requestId: string) => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
 /** The form in every action dialog: an error banner, the fields and two buttons. Ctrl+Enter or ⌘+Enter submits it. */
 export function ActionForm(props: ActionFormProps) {
-  const {
-    error,
-    busy,
-    confirm,
-    disabledReason,
-    danger = false,
-    idempotent = false,
-    onSubmit,
-    onClose,
-    children,
-  } = props;
-  const { dismiss = actionText.back } = props;
+  const { error, confirm, dismiss = actionText.back, disabledReason, danger = false, idempotent = false } = props;
+  const { onSubmit, onClose, children } = props;
   const noteId = useId();
-  const submit = () => !busy && disabledReason === undefined && onSubmit();
+  const attempts = useAttempts({ error, idempotent, onSubmit, onClose });
+  const busy = props.busy || attempts.phase === 'checking';
+  const isReady = !busy && disabledReason === undefined;
+  const submit = () => isReady && void attempts.submit();
+  const banner = useRef<HTMLDivElement>(null);
+  const hasFailed = attempts.phase === 'failed' || attempts.phase === 'heldBack';
+  // The confirm button of a long form is a screen away from the banner.
+  useEffect(() => {
+    if (hasFailed && !busy) banner.current?.scrollIntoView({ block: 'nearest' });
+  }, [hasFailed, busy]);
   return (
     <form
       onSubmit={(event: FormEvent) => {
@@ -48,8 +54,19 @@ export function ActionForm(props: ActionFormProps) {
         submit();
       }}
       onKeyDown={(event) => isSubmitChord(event) && submit()}
+      onChange={attempts.onEdit}
     >
-      {error !== null && <FailureBanner error={error} idempotent={idempotent} />}
+      <div ref={banner}>
+        {attempts.isLost ? (
+          <LostBanner
+            {...{ error, idempotent, outcome: attempts.outcome }}
+            onLeave={attempts.isEdited ? undefined : onClose}
+            onSendAnyway={attempts.phase === 'heldBack' && isReady ? attempts.sendAnyway : undefined}
+          />
+        ) : (
+          error !== null && <FailureBanner error={error} />
+        )}
+      </div>
       {children}
       <footer className={styles.actions}>
         {disabledReason !== undefined && (
@@ -61,7 +78,7 @@ export function ActionForm(props: ActionFormProps) {
         <Button
           type="submit"
           variant={danger ? 'danger' : 'primary'}
-          aria-disabled={busy || disabledReason !== undefined}
+          aria-disabled={!isReady}
           aria-describedby={disabledReason === undefined ? undefined : noteId}
         >
           {busy ? actionText.busy : confirm}
@@ -103,20 +120,6 @@ export function InputField({ label, ...input }: { readonly label: string } & Inp
       <span>{label}</span>
       <input autoComplete="off" spellCheck={false} {...input} />
     </label>
-  );
-}
-
-function FailureBanner({ error, idempotent }: { readonly error: Error; readonly idempotent: boolean }) {
-  const { title, advice } = describeFailure(error, idempotent);
-  return (
-    <Banner tone="danger" title={title}>
-      <VisibleText text={error.message} lines /> {advice}
-      {error instanceof ApiProblem && (
-        <p className={styles.code}>
-          <code>{error.code}</code> <code>{error.requestId}</code>
-        </p>
-      )}
-    </Banner>
   );
 }
 

@@ -1,7 +1,6 @@
 import type { JobResponse } from '@holdfast/contract';
 import { useState } from 'react';
 import { useClone } from '../../api/actions.js';
-import { newRequestId } from '../../api/request-id.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { ActionForm, ReasonField } from './action-form.js';
@@ -28,8 +27,6 @@ interface CloneDialogProps {
 export function CloneDialog({ request: { job, steps, onDone }, onClose }: CloneDialogProps) {
   const [text, setText] = useState(job.payload.text);
   const [reason, setReason] = useState('');
-  // Shared by all submissions of this dialog, so that resubmitting after a lost response creates no second copy.
-  const [requestId] = useState(newRequestId);
   const clone = useClone();
   const changed = text !== job.payload.text;
   const problem = changed ? jsonProblem(text) : undefined;
@@ -41,7 +38,7 @@ export function CloneDialog({ request: { job, steps, onDone }, onClose }: CloneD
       onClose();
     },
   });
-  const submit = () =>
+  const submit = (requestId: string) =>
     send({
       id: job.id,
       requestId,

@@ -1,8 +1,8 @@
 import { useResumeQueue } from '../../api/actions.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { visibleText } from '../../format/untrusted-text.js';
+import { showFailureToast } from './action-failure.js';
 import { actionText } from './action-text.js';
-import { showFailureToast } from './use-submit-action.js';
 
 /**
  * Resumes a queue or one of its groups without confirmation, since pausing again undoes it. Reports the result in a
@@ -10,9 +10,12 @@ import { showFailureToast } from './use-submit-action.js';
  */
 export function useResume(): (queue: string, group?: string) => void {
   const resume = useResumeQueue();
-  return (queue, group) =>
-    void resume.mutateAsync({ queue, group }).then(({ resumed }) => {
-      const name = visibleText(group ?? queue);
-      showToast({ tone: 'done', text: resumed ? actionText.resumed(name) : actionText.wasNotPaused(name) });
-    }, showFailureToast);
+  return (queue, group) => {
+    const name = visibleText(group ?? queue);
+    void resume.mutateAsync({ queue, group }).then(
+      ({ resumed }) =>
+        showToast({ tone: 'done', text: resumed ? actionText.resumed(name) : actionText.wasNotPaused(name) }),
+      (error: unknown) => showFailureToast(error, actionText.resumeQueue(name)),
+    );
+  };
 }

@@ -3,9 +3,10 @@ import { act, cleanup, fireEvent, screen, waitFor } from '@testing-library/react
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Button } from '../../components/controls/button.js';
+import { showToast } from '../../components/feedback/toasts.js';
 import { deadJob } from '../../testing/job-samples.js';
 import { mockApi } from '../../testing/mock-api.js';
-import { dismissToasts, renderInPage } from '../../testing/render-in-page.js';
+import { dismissToasts, refreshPage, renderInPage } from '../../testing/render-in-page.js';
 import { OperationCards } from '../bulk/operation-cards.js';
 import { unwatchOperation } from '../bulk/watched-operations.js';
 import { type ActionRequest, useActionDialog } from './action-dialog-provider.js';
@@ -96,21 +97,80 @@ it('reports a failure after its dialog was closed, and leaves the next dialog op
   expect(screen.getByRole('dialog')).toBeDefined();
 });
 
-it.each([
-  ['the response is lost', () => Promise.reject(new TypeError('failed to fetch')), 'NO_ANSWER'],
-  ['a proxy times out', async () => new Response('<html>', { status: 504 }), 'HTTP_504'],
-])('reports an unknown outcome and points to Activity when %s', async (_why, lost, code) => {
-  mockApi({ 'GET meta': () => ({ body: meta }) });
+/** Fails every POST with `lose`. Activity lists `trail.entry`, if it is set, for the first one. */
+function lossyServer(lose: () => Promise<Response> = () => Promise.reject(new TypeError('failed to fetch'))) {
+  const trail: { entry?: object } = {};
+  const sent: { actionId: string | null; requestId?: string; payload?: string }[] = [];
+  const entries = () => (trail.entry ? [{ atMs: Date.now(), actionId: sent[0]?.actionId, ...trail.entry }] : []);
+  mockApi({ 'GET meta': () => ({ body: meta }), 'GET activity': () => ({ body: { entries: entries() } }) });
   const mockedFetch = globalThis.fetch;
-  vi.stubGlobal('fetch', (url: URL, init: RequestInit) => (init.method === 'POST' ? lost() : mockedFetch(url, init)));
-  renderInPage(<OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />);
-  await userEvent.click(screen.getByRole('button', { name: 'Retry it' }));
+  vi.stubGlobal('fetch', (url: URL, init: RequestInit) => {
+    if (init.method !== 'POST') return mockedFetch(url, init);
+    sent.push({ actionId: new Headers(init.headers).get('X-Holdfast-Action-Id'), ...JSON.parse(String(init.body)) });
+    return lose();
+  });
+  return { trail, sent };
+}
+
+async function retryJob() {
+  const page = renderInPage(<OpenButton label="Open" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />);
+  await userEvent.click(screen.getByRole('button', { name: 'Open' }));
   await userEvent.click(await screen.findByRole('button', { name: 'Retry' }));
-  const message = await screen.findByRole('alert');
-  expect(message.textContent).toContain('The outcome is unknown');
-  expect(message.textContent).toContain('Check Activity');
-  expect(message.textContent).toContain(code);
-  expect(message.textContent).not.toContain('The action failed');
+  return page;
+}
+
+const banner = () => screen.getByRole('alert').textContent;
+const toasts = () => screen.getByRole('region', { name: 'Results' }).textContent;
+
+it.each([
+  ['the response is lost', undefined, 'NO_ANSWER'],
+  ['a proxy times out', async () => new Response('<html>', { status: 504 }), 'HTTP_504'],
+])('reports an unknown outcome when %s, and then follows it in a lasting notice', async (_why, lose, code) => {
+  const { trail } = lossyServer(lose);
+  const { client } = await retryJob();
+  await waitFor(() => expect(banner()).toMatch(/^The outcome is unknown.*probably not been applied/));
+  expect(banner()).toContain(code);
+  await userEvent.click(screen.getByRole('button', { name: 'Go back' }));
+  expect(toasts()).toMatch(/^Retry this jobThe outcome is unknown/);
+  act(() => {
+    for (const text of ['one', 'two', 'three']) showToast({ tone: 'done', text });
+  });
+  trail.entry = { status: 'done' };
+  await refreshPage(client);
+  await waitFor(() => expect(toasts()).toMatch(/^Retry this jobYour first attempt was applied.*twothree$/));
+});
+
+it.each([
+  [{ status: 'failed', error: 'JOB_STATE' }, /^The action changed nothing.*JOB_STATE/],
+  [{ status: 'done', outcome: { done: 0 } }, /^The action changed nothing/],
+  [{ status: 'failed', error: 'STORE_FAILED', uncertain: true }, /^The outcome is unknown.*may have been applied/],
+  [{ status: 'done', actionId: 'of a colleague' }, /^The outcome is unknown.*no record/],
+])('says what became of an action with the entry %j, and sends it again', async (entry, expected) => {
+  const { trail, sent } = lossyServer();
+  trail.entry = entry;
+  await retryJob();
+  await waitFor(() => expect(banner()).toMatch(expected));
+  await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+  await waitFor(() => expect(sent).toHaveLength(2));
+});
+
+it('does not repeat an action that has been applied since its response was lost', async () => {
+  const { trail, sent } = lossyServer();
+  await retryJob();
+  await waitFor(() => expect(banner()).toContain('no record'));
+  trail.entry = { status: 'done' };
+  await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+  await waitFor(() => expect(toasts()).toContain('Your first attempt was applied'));
+  expect(sent).toHaveLength(1);
+});
+
+it('leaves no notice of a lost attempt if the next one succeeds', async () => {
+  lossyServer(vi.fn().mockRejectedValueOnce(new TypeError('failed to fetch')).mockResolvedValue(Response.json({})));
+  await retryJob();
+  await screen.findByRole('alert');
+  await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+  expect(toasts()).toBe('1 job retried');
 });
 
 it.each([409, 501, 507])('reports a definite failure for status %d', async (status) => {
@@ -143,32 +203,59 @@ it('sends one request when confirmed twice before a re-render', async () => {
   await waitFor(() => expect(sent()).toBe(2));
 });
 
-it('reuses the request ID within a clone dialog and generates a new one per dialog', async () => {
-  const cloning = { ...meta, features: { clone: true } };
-  mockApi({ 'GET meta': () => ({ body: cloning }) });
-  const mockedFetch = globalThis.fetch;
-  const sent: { requestId?: string; payload?: string }[] = [];
-  vi.stubGlobal('fetch', (url: URL, init: RequestInit) => {
-    if (init.method !== 'POST') return mockedFetch(url, init);
-    sent.push(JSON.parse(String(init.body)));
-    return Promise.reject(new TypeError('failed to fetch'));
-  });
-  const payload = { text: '{}', encoding: 'text', bytes: 2, truncated: false } as const;
+async function cloneJob() {
+  await userEvent.click(screen.getByRole('button', { name: 'Clone it' }));
+  await confirmClone();
+  await screen.findByRole('alert');
+}
+
+const confirmClone = async () => userEvent.click(await screen.findByRole('button', { name: 'Enqueue the copy' }));
+
+function renderClone(): void {
+  const payload = { text: '1', encoding: 'text', bytes: 1, truncated: false } as const;
   const job = { ...deadJob(), payload } as unknown as JobResponse['job']; // only the fields that the UI reads
   renderInPage(<OpenButton label="Clone it" request={{ kind: 'clone', job }} />);
-  const open = () => userEvent.click(screen.getByRole('button', { name: 'Clone it' }));
-  const confirm = async () => userEvent.click(await screen.findByRole('button', { name: 'Enqueue the copy' }));
-  await open();
-  await confirm();
-  expect((await screen.findByRole('alert')).textContent).not.toContain('Check Activity');
-  await confirm();
+}
+
+it('reuses the request ID within a clone dialog and generates a new one per dialog', async () => {
+  const { sent } = lossyServer();
+  renderClone();
+  await cloneJob();
+  expect(banner()).toContain('It is safe to try again');
+  await confirmClone();
   await waitFor(() => expect(sent).toHaveLength(2));
   await userEvent.keyboard('{Escape}');
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
-  await open();
-  await confirm();
-  await waitFor(() => expect(sent).toHaveLength(3));
+  await cloneJob();
   const [first, again, other] = sent.map(({ requestId }) => requestId);
   expect(first).toMatch(/^[0-9a-f]{32}$/);
-  expect([again === first, other === first]).toEqual([true, false]);
+  expect([sent.length, again === first, other === first]).toEqual([3, true, false]);
+});
+
+it('links to the job of a lost attempt, and sends an edited form only as a new action', async () => {
+  const { trail, sent } = lossyServer();
+  renderClone();
+  await cloneJob();
+  await userEvent.type(screen.getByRole('textbox', { name: 'Payload' }), '2');
+  trail.entry = { act: 'clone', status: 'done', cloned: 'abcde-9' };
+  await confirmClone();
+  const sendAnyway = await screen.findByRole('button', { name: 'Send as a new action' });
+  expect(banner()).toMatch(/^Your first attempt was enqueued/);
+  expect(screen.getByRole('link', { name: 'Show job abcde-9' }).getAttribute('href')).toBe('/jobs?job=abcde-9');
+  expect(sent).toHaveLength(1);
+  await userEvent.click(sendAnyway);
+  await waitFor(() => expect(sent[1]?.payload).toBe('12'));
+  expect(sent[1]?.requestId).not.toBe(sent[0]?.requestId);
+});
+
+it('learns from a rejected request ID that a lost attempt was applied, without an entry', async () => {
+  const mismatch = Response.json({ code: 'REQUEST_MISMATCH', detail: 'Nothing was stored.' }, { status: 409 });
+  lossyServer(vi.fn().mockRejectedValueOnce(new TypeError('failed to fetch')).mockResolvedValue(mismatch));
+  renderClone();
+  await cloneJob();
+  await userEvent.type(screen.getByRole('textbox', { name: 'Payload' }), '2');
+  await confirmClone();
+  await screen.findByRole('button', { name: 'Send as a new action' });
+  expect(banner()).toMatch(/^Your first attempt was applied/);
+  expect(banner()).not.toContain('Nothing was stored');
 });

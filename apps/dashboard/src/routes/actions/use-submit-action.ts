@@ -1,7 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { showToast } from '../../components/feedback/toasts.js';
-import { visibleText } from '../../format/untrusted-text.js';
-import { describeFailure } from './action-failure.js';
+import { showFailureToast } from './action-failure.js';
 
 interface SubmitActionOptions<Body, Data> {
   readonly send: (body: Body) => Promise<Data>;
@@ -46,10 +44,4 @@ export function useSubmitAction<Body, Data>({
         },
       );
   };
-}
-
-export function showFailureToast(error: unknown): void {
-  const { title, advice } = describeFailure(error);
-  const message = visibleText(error instanceof Error ? error.message : String(error));
-  showToast({ tone: 'failed', text: title, detail: advice === undefined ? message : `${message} ${advice}` });
 }

@@ -9,6 +9,7 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionButton } from '../actions/action-button.js';
+import { showFailureToast } from '../actions/action-failure.js';
 import { AlertItem, SilenceButton } from './alert-item.js';
 import styles from './alerts.module.css';
 import { alertsText as text } from './alerts-text.js';
@@ -42,13 +43,13 @@ export default function AlertsPage() {
 }
 
 function TestButton() {
-  const { mutate, isPending } = useTestAlert();
+  const { mutateAsync, isPending } = useTestAlert();
   const fail = (detail: string) => showToast({ tone: 'failed', text: text.testFailed, detail });
   const send = () =>
-    mutate(undefined, {
-      onSuccess: ({ error }) => (error === undefined ? showToast({ tone: 'done', text: text.testSent }) : fail(error)),
-      onError: ({ message }) => fail(message),
-    });
+    mutateAsync().then(
+      ({ error }) => (error === undefined ? showToast({ tone: 'done', text: text.testSent }) : fail(error)),
+      (error: unknown) => showFailureToast(error, text.test),
+    );
   return (
     <ActionButton requiredRole="operator" onAction={() => isPending || send()}>
       {isPending ? text.testing : text.test}

@@ -31,7 +31,6 @@ export const alertsText = {
   silencedScope: (key: string) =>
     `${key === '*' ? 'All alerts' : `The alerts of ${key.slice('queue:'.length)}`} are silenced`,
   silencedBy: (actor: string, untilMs: number) => `By ${actor}, until ${formatDateTime(untilMs)}.`,
-  silenceFailed: 'The silence was not changed',
   silenced: (actor: string, untilMs: number) => ` · Silenced by ${actor} until ${formatDateTime(untilMs)}`,
   endSilence: 'End silence',
   durations: [

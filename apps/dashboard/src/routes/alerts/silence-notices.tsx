@@ -2,11 +2,11 @@ import type { AlertSilence } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { silencesQuery, useSilenceAlert } from '../../api/alerts.js';
 import { Banner } from '../../components/feedback/banner.js';
-import { showToast } from '../../components/feedback/toasts.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { ActionButton } from '../actions/action-button.js';
+import { showFailureToast } from '../actions/action-failure.js';
 import { alertsText as text } from './alerts-text.js';
 
 /** A banner for each silence of a whole queue or of all alerts, during which a new problem notifies nobody. */
@@ -33,7 +33,9 @@ function SilenceNotice({ silence: { key, actor, untilMs } }: { readonly silence:
 
 /** A duration of 0 ends the silence. */
 export function useSetSilence(key: string): (durationMs: number) => void {
-  const { mutate } = useSilenceAlert();
-  const onError = ({ message }: Error) => showToast({ tone: 'failed', text: text.silenceFailed, detail: message });
-  return (durationMs) => mutate({ key, durationMs }, { onError });
+  const { mutateAsync } = useSilenceAlert();
+  return (durationMs) =>
+    void mutateAsync({ key, durationMs }).catch((error: unknown) =>
+      showFailureToast(error, durationMs === 0 ? text.endSilence : text.silence),
+    );
 }

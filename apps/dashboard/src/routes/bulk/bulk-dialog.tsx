@@ -3,7 +3,6 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { planQuery, useStartOperation } from '../../api/bulk.js';
 import { metaQuery } from '../../api/meta.js';
-import { newRequestId } from '../../api/request-id.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { ErrorView } from '../../errors/error-view.js';
 import { useDeniedReason } from '../actions/action-button.js';
@@ -105,8 +104,6 @@ function PlannedForm({ request, target, response, isOutdated, onAction, onClose 
   const [chosenRate, setRate] = useState(String(RATE_DEFAULT));
   const rate = plan.eligible <= UNTHROTTLED_JOBS_MAX ? String(RATE_MAX) : chosenRate;
   const [typed, setTyped] = useState('');
-  // Shared by all submissions of this dialog, so that resubmitting after a lost response starts no second operation.
-  const [requestId] = useState(newRequestId);
   const start = useStartOperation();
   const undoWindowMs = useQuery(metaQuery).data?.undoWindowMs;
   const removes = action.kind === 'remove';
@@ -123,7 +120,7 @@ function PlannedForm({ request, target, response, isOutdated, onAction, onClose 
       onClose();
     },
   });
-  const submit = () =>
+  const submit = (requestId: string) =>
     send({
       planId,
       requestId,

@@ -36,11 +36,11 @@ it('reports that an undo may have failed and allows another try', async () => {
   watchOperation('o1');
   renderInPage(<OperationCards />);
   await userEvent.click(await screen.findByRole('button', { name: 'Undo' }));
-  await screen.findByText('The outcome is unknown');
-  expect(screen.getByText(/^Server is restarting\. Check Activity before you try again/)).toBeDefined();
+  await screen.findByText('The outcome is unknown.');
+  expect(screen.getByText(/^Server is restarting\. .* Activity/)).toBeDefined();
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   await userEvent.keyboard('u');
-  await screen.findByText('The outcome is unknown');
+  await screen.findByText('The outcome is unknown.');
   await userEvent.click(screen.getByRole('button', { name: 'Dismiss' }));
   expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(2);
 });

@@ -1,5 +1,5 @@
 import { type OperationStep, useOperationStep } from '../../api/bulk.js';
-import { showFailureToast } from '../actions/use-submit-action.js';
+import { showFailureToast } from '../actions/action-failure.js';
 
 interface OperationControl {
   readonly busy: boolean;

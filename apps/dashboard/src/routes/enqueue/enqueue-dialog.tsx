@@ -3,7 +3,6 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useLocation } from 'wouter';
 import { enqueueQueuesQuery, useEnqueue } from '../../api/enqueue.js';
-import { newRequestId } from '../../api/request-id.js';
 import { EmptyState } from '../../components/feedback/empty-state.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
 import { showToast } from '../../components/feedback/toasts.js';
@@ -41,8 +40,6 @@ export default function EnqueueDialog(props: EnqueueDialogProps) {
 function EnqueueForm({ targets, queue, onClose }: EnqueueDialogProps & { readonly targets: readonly EnqueueTarget[] }) {
   const [, navigate] = useLocation();
   const [draft, setDraft] = useState(() => firstDraft(targets, queue));
-  // Every attempt from this form has the same id, so trying again after a lost response creates no second job.
-  const [requestId] = useState(newRequestId);
   const enqueue = useEnqueue();
   const send = useSubmitAction({
     send: enqueue.mutateAsync,
@@ -59,7 +56,7 @@ function EnqueueForm({ targets, queue, onClose }: EnqueueDialogProps & { readonl
       confirm={enqueueText.confirm}
       idempotent
       disabledReason={draftProblem(draft)}
-      onSubmit={() => send({ ...draftBody(draft), requestId })}
+      onSubmit={(requestId) => send({ ...draftBody(draft), requestId })}
       onClose={onClose}
     >
       <JobFields targets={targets} draft={draft} onChange={setDraft} />

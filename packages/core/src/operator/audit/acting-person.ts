@@ -6,6 +6,8 @@ export interface ActingPerson {
   readonly actor: string;
   readonly role: AdminRole;
   readonly reason?: string;
+  /** The sender's name for this request, by which it finds the audit entry if the response is lost. */
+  readonly actionId?: string;
 }
 
 /** @throws InvalidArgumentError if the actor is reserved */

@@ -9,6 +9,7 @@ import {
   type JobStore,
 } from '@holdfast/contract';
 import { type BackgroundTask, backgroundTasksOf } from '@holdfast/contract/internal';
+import { OperatorError } from '../operator-error.js';
 import { EntryRecords } from '../records/entry-records.js';
 import { JobRecords } from '../records/job-records.js';
 import { newestOf, type Positions, type Records } from '../records/records.js';
@@ -207,8 +208,9 @@ export class ActivityLog {
   }
 }
 
-/** Describes a failed action. Only a `HoldfastError` with the outcome `rejected` proves that nothing changed. */
+/** Describes a failed action. Only a rejection proves that nothing changed. */
 function failedWith(error: unknown): Ended {
+  if (error instanceof OperatorError) return { status: 'failed', error: error.code };
   const known = error instanceof HoldfastError ? error : undefined;
   const failed = { status: 'failed', error: known?.code ?? 'INTERNAL' } as const;
   return known?.outcome === 'rejected' ? failed : { ...failed, uncertain: true };

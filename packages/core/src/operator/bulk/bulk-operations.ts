@@ -104,7 +104,8 @@ export class BulkOperations {
     const { target } = plan;
     const nowMs = this.#clock.now();
     const key = requestKey(by.actor, requestId);
-    const start = { ...target, ...by, asOf: plan.asOf, planned: plan.planned, ratePerSecond };
+    const { actionId: _actionId, ...person } = by;
+    const start = { ...target, ...person, asOf: plan.asOf, planned: plan.planned, ratePerSecond };
     // The first attempt of the request may have been stored as a job.
     const asJob = await this.#jobs.records.findRecent(key);
     if (asJob !== undefined) return this.#repeated(asJob, start);

@@ -6,6 +6,7 @@ import { AdminAccess } from '../auth/admin-access.js';
 import { AdminReply, rawResponse } from './admin-reply.js';
 import type { AdminRequest } from './admin-request.js';
 import { ApiError } from './api-error.js';
+import { ACTION_ID, ACTION_ID_HEADER, validate } from './request-schema.js';
 
 /** The base of the API's controllers, which validate a request, call the operator layer and send the result. */
 @Injectable()
@@ -45,7 +46,9 @@ export class OperatorController {
 
   /** The authorized sender of a request. */
   protected sender(request: AdminRequest, reason?: string): ActingPerson {
-    return actingPerson(this.#access.identityOf(request), reason);
+    const by = actingPerson(this.#access.identityOf(request), reason);
+    const header = request.headers[ACTION_ID_HEADER.toLowerCase()];
+    return header === undefined ? by : { ...by, actionId: validate(ACTION_ID, header, ACTION_ID_HEADER) };
   }
 
   /** Like `sender`, for an action whose role depends on the request. Only admins may delete jobs or reset steps. */

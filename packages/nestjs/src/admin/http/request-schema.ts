@@ -312,6 +312,9 @@ const priority = integer(0, STORE_LIMITS.priorityMax).describe('The priority. Jo
 const destination = queueName.describe('The name in the store of the queue to move to.');
 export const allowNewQueue = option('Accepts a new queue whose name looks like a misspelling of an existing one.');
 
+export const ACTION_ID_HEADER = 'X-Holdfast-Action-Id';
+export const ACTION_ID = z.string().regex(/^[\w-]{1,64}$/, { error: 'must be 1 to 64 letters, digits, - or _' });
+
 export const JOB_ACTION_BODY = z.strictObject({ reason }, BODY_ERROR);
 export const RETRY_BODY = JOB_ACTION_BODY.extend(REDRIVE_OPTIONS);
 const runAtMs = integer(0, timeMsMax).describe('The new start time, in epoch milliseconds.');

@@ -49,7 +49,9 @@ function openApiDocument(): object {
       version: PACKAGE_VERSION,
       description:
         'Schemas are named after their types in @holdfast/contract. Later releases may add fields to responses. ' +
-        'A POST needs the headers X-Holdfast-Request: 1 and Sec-Fetch-Site: same-origin.',
+        'A POST needs the headers X-Holdfast-Request: 1 and Sec-Fetch-Site: same-origin. ' +
+        'To learn the outcome of an action whose response is lost, send a random X-Holdfast-Action-Id header, and ' +
+        'look for that actionId in GET activity.',
     },
     servers: [{ url: '../' }],
     paths,

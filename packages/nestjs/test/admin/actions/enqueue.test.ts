@@ -103,6 +103,14 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['express'])('POST en
     expect(await jobsIn(store)).toBe(1);
   });
 
+  it('records the id of an action, so that its sender can find the outcome', async () => {
+    const { post, audit } = await start(platform);
+    const rejected = await post('enqueue', JOB).set('X-Holdfast-Action-Id', 'a b').expect(400);
+    expect(rejected.body.detail).toMatch(/^X-Holdfast-Action-Id must be 1 to 64 letters/);
+    const { body } = await post('enqueue', JOB).set('X-Holdfast-Action-Id', 'a-1').expect(200);
+    expect(await audit()).toMatchObject([{ actionId: 'a-1', status: 'done', target: { ids: [body.id] } }]);
+  });
+
   it('rejects invalid input before it writes anything', async () => {
     const { post, store, audit } = await start(platform);
     const cases: [object, string][] = [

@@ -1,6 +1,5 @@
 import type { ShownStep } from '@holdfast/contract';
 import { useState } from 'react';
-import { newRequestId } from '../../../api/request-id.js';
 import { useSendMessage } from '../../../api/steps.js';
 import type { ButtonProps } from '../../../components/controls/button.js';
 import { showToast } from '../../../components/feedback/toasts.js';
@@ -40,7 +39,6 @@ function MessageDialog({ jobId, step, onClose }: MessageDialogProps) {
   const [name, setName] = useState(names.length === 1 ? names[0]! : '');
   const [payload, setPayload] = useState('');
   const [reason, setReason] = useState('');
-  const [requestId] = useState(newRequestId);
   const message = useSendMessage(jobId);
   const send = useSubmitAction({
     send: message.mutateAsync,
@@ -59,7 +57,7 @@ function MessageDialog({ jobId, step, onClose }: MessageDialogProps) {
         confirm={stepsText.send}
         idempotent
         disabledReason={name === '' ? stepsText.choose : undefined}
-        onSubmit={() => send({ name, step: step.name, requestId, ...optional })}
+        onSubmit={(requestId) => send({ name, step: step.name, requestId, ...optional })}
         onClose={onClose}
       >
         <p className={styles.description}>{step.mailbox ? stepsText.toKey : stepsText.toJob}</p>

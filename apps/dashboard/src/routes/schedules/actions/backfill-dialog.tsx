@@ -1,6 +1,5 @@
 import type { ScheduleQuery } from '@holdfast/contract';
 import { useState } from 'react';
-import { newRequestId } from '../../../api/request-id.js';
 import { useBackfill } from '../../../api/schedules.js';
 import { showToast } from '../../../components/feedback/toasts.js';
 import { Dialog } from '../../../components/overlays/dialog.js';
@@ -27,8 +26,6 @@ export function BackfillDialog({ schedule: { queue, key }, onClose }: BackfillDi
   const [from, setFrom] = useState('');
   const [to, setTo] = useState(() => fieldValue(nowMs, zone));
   const [reason, setReason] = useState('');
-  // Every attempt from this form has the same id, so trying again after a lost response enqueues nothing twice.
-  const [requestId] = useState(newRequestId);
   const backfill = useBackfill();
   const send = useSubmitAction({
     send: backfill.mutateAsync,
@@ -45,7 +42,7 @@ export function BackfillDialog({ schedule: { queue, key }, onClose }: BackfillDi
         confirm={text.backfill.label}
         idempotent
         disabledReason={rangeProblem(range.fromMs, range.toMs, nowMs)}
-        onSubmit={() => send({ queue, key, ...range, ...why, requestId })}
+        onSubmit={(requestId) => send({ queue, key, ...range, ...why, requestId })}
         onClose={onClose}
       >
         <p className={styles.description}>{text.backfill.description}</p>
