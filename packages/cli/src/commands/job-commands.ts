@@ -25,7 +25,7 @@ Filters use the dashboard syntax. Quote terms that contain < or >.
   dead webhooks   state:dead queue:webhooks   name:send-receipt   group:acme
   error:timeout   payload.orderId=o-1   'age:<5m'   enqueued:2026-12-26
   retrying   state:upcoming   flow:ID   schedule:nightly   worker:web-1
-  key:order-7   'took:>2s'   'took:<100ms'
+  key:order-7   'took:>2s'   'took:<100ms'   operation:ID
 state:scheduled selects both the retrying jobs and the upcoming ones.
 A text search looks in payloads, errors and names. Write it as text:<words>.
 The commands jobs and export also treat any other words as a text search.`;

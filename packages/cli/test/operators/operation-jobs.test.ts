@@ -1,5 +1,8 @@
 import type { JobStore } from '@holdfast/contract';
+import { openLogStore } from '@holdfast/core';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { holdfast, scratchDirectory } from '../harness/cli.js';
+import { move, POSTGRES } from '../move/move-harness.js';
 import { SETUPS, serve } from './setups.js';
 
 const error = { class: 'Error', message: 'The card was declined' };
@@ -29,7 +32,7 @@ async function setUp(deployment) {
     return read(id);
   }
   const list = async (q: string) => (await reader.get(`jobs?${new URLSearchParams({ q })}`)).rows.map(({ id }) => id);
-  return { store, reader, read, operate, list };
+  return { store, runner, reader, read, operate, list };
 }
 
 it.for(SETUPS)('counts, lists, exports and retries the jobs that died again on $kind', async ({ deploy }, context) => {
@@ -81,4 +84,21 @@ it.for(SETUPS)('records only the jobs that each action has changed on $kind', as
     expect([jobsRecorded, diedAgain, await list(`operation:${id}`)]).toEqual([true, undefined, ids.toReversed()]);
   }
   await expect(list('operation:unknown')).rejects.toThrow('No jobs are recorded for the operation');
+});
+
+it('keeps the jobs of an operation through a move, where the CLI finds them too', async (context) => {
+  const [directory, schema] = [scratchDirectory(), POSTGRES.schemaFor(context)];
+  const { store, runner, reader, operate } = await setUp({ open: () => openLogStore({ directory, shared: true }) });
+  const ids = await add(store, 3);
+  await die(store, 3);
+  const { id } = await operate({ kind: 'redrive' }, { ids });
+  const dead = (await die(store, 2)).reverse();
+  await store.redrive({ ids: dead.splice(0, 1) }, { actor: 'ada' });
+  await die(store, 2);
+  for (const each of [reader, runner, store]) await each.close();
+
+  const place = [schema.url, '--schema', schema.name];
+  expect(await move([directory, ...place])).toMatchObject({ code: 0 });
+  const { out } = await holdfast(['jobs', ...place, 'dead', `operation:${id}`, '--json']);
+  expect(JSON.parse(out).jobs.map((job) => job.id)).toEqual([ids[2], ...dead]);
 });

@@ -23,6 +23,7 @@ import { staleCountsIn } from '../../steps/retry/stale-jobs.js';
 import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handlers/handler.js';
 import { actionOrigin } from '../audit/acting-person.js';
+import { OperatorError } from '../operator-error.js';
 import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf, planRequest } from './bulk-plan.js';
@@ -121,8 +122,7 @@ export class BulkRunner {
       await this.#runBatches(id, known.record, context);
     } catch (error) {
       // Rethrowing retries the run job: the store may recover, or another server may take over.
-      if (context.signal.aborted || !(error instanceof HoldfastError) || error instanceof Snooze) throw error;
-      if (error.outcome === 'unknown' || TRANSIENT_CODES.includes(error.code)) throw error;
+      if (context.signal.aborted || !isFinal(error)) throw error;
       const record = (await this.#operations.find(id))?.record ?? known.record;
       await this.#operations.end(record, 'failed', `${error.code}: ${error.message}`);
     }
@@ -192,6 +192,13 @@ export class BulkRunner {
     const { skipped } = sumOfOutcomes({ ...record, matched: 0 }, counted);
     return withBatch(this.#store, id, { ...begun, at: next, skipped }, ids, outcome.done);
   }
+}
+
+/** Whether the operation would fail in the same way again. */
+function isFinal(error: unknown): error is HoldfastError | OperatorError {
+  if (error instanceof OperatorError) return true;
+  if (!(error instanceof HoldfastError) || error instanceof Snooze) return false;
+  return error.outcome !== 'unknown' && !TRANSIENT_CODES.includes(error.code);
 }
 
 /** Returns the function that applies an action to each batch of one run. */

@@ -84,6 +84,20 @@ it('keeps the jobs of an operation for as long as the operation', async () => {
   await expect(list({ operation })).rejects.toMatchObject({ code: 'FILTER_INVALID' });
 });
 
+it('fails an operation on the jobs of one that has expired since the plan', async () => {
+  const { store, operator, ids } = await setUp(2);
+  await addOperationJobs(store, 'o1', [{ ids }]);
+  const { plan } = await operator.actions.bulk.plan({
+    act: { kind: 'cancel' },
+    selection: { filter: { operation: 'o1' } },
+  });
+  await store.commit({ writes: [{ namespace: 'holdfast.operation-jobs', key: 'o1/00000000', value: null }] });
+  const { id } = await operator.actions.bulk.start(plan, BY, { undoWindowMs: 0 });
+  await expect
+    .poll(() => operator.bulkOperations.get(id))
+    .toMatchObject({ status: 'failed', problem: expect.stringContaining('No jobs are recorded') });
+});
+
 it('lists jobs newest first across pages, in whatever order they were changed', async () => {
   const { store, ids, list } = await setUp(700);
   for (const some of chunksOf(ids, 100).reverse()) await addOperationJobs(store, 'o1', [{ ids: some }]);
