@@ -75,6 +75,33 @@ test('an admin logs in, corrects a payload that the schema rejects, and enqueues
   expect(await app.mail.counts()).toMatchObject({ scheduled: 1, ready: 0 });
 });
 
+test.describe(() => {
+  test.use({ expectedErrors: [/ERR_FAILED/] });
+
+  test('an edited form survives a click outside and a lost response, and enqueues one job', async ({ page, app }) => {
+    await page.route('**/api/v1/enqueue', (route) => route.fetch().then(() => route.abort()));
+    await page.goto(`${app.url}queue?name=reports`);
+    await page.getByRole('button', { name: 'Enqueue job' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Enqueue a job' });
+    const confirm = dialog.getByRole('button', { name: 'Enqueue', exact: true });
+    await dialog.getByRole('combobox', { name: 'Queue' }).selectOption('mail');
+    await dialog.getByLabel('Job name').fill('send');
+    await dialog.getByLabel('Payload').fill('{ "to": "first" }');
+    await page.mouse.click(5, 5);
+    await confirm.click();
+    await expect(dialog.getByRole('alert')).toContainText('Your first attempt was enqueued');
+
+    await dialog.getByLabel('Payload').fill('{ "to": "second" }');
+    await confirm.click();
+    await expect(dialog.getByRole('alert')).toContainText('has not been sent again');
+    await expectAccessible(page, 'the form after a lost response');
+    await dialog.getByRole('button', { name: 'Go back' }).click();
+    await page.getByRole('link', { name: /^Show job/ }).click();
+    await expect(page.getByRole('complementary', { name: 'Job' })).toContainText('first');
+    expect(await app.mail.counts()).toMatchObject({ ready: 1 });
+  });
+});
+
 test('a registered queue is listed and has a page before its first job', async ({ page, app }) => {
   await page.goto(app.url);
   await expect(page.getByText('No jobs yet')).toBeVisible();

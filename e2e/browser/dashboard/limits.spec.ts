@@ -47,6 +47,38 @@ test('an operator limits a queue, follows the explanation and resets the limit',
   ]);
 });
 
+test.describe(() => {
+  test.use({ expectedErrors: [/status of 409/] });
+
+  test("a colleague's change survives Save and Reset, and so does what was typed", async ({ page, app }) => {
+    await app.enqueue('sync', [{}]);
+    const limits = new Limits(app.store);
+    const target = { kind: 'queue', queue: 'sync' } as const;
+    const rate = { max: 5, perMs: 1000 };
+    const stored = async () => (await limits.ofQueue('sync')).queue.limits;
+    const dialog = page.getByRole('dialog');
+    await limits.set(target, { concurrency: 8 }, { actor: 'olga' });
+
+    await page.goto(`${app.url}queue?name=sync`);
+    await page.getByRole('button', { name: 'Change limits of the queue sync' }).click();
+    await dialog.getByLabel('Jobs at once').fill('2');
+    await limits.set(target, { concurrency: 8, rate }, { actor: 'olga' });
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await expect(dialog.getByRole('alert')).toContainText(/rate limit was set to 5 per 1.s.*"olga"/);
+    await expect(dialog.getByLabel('Jobs at once')).toHaveValue('2');
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await expect(page.getByRole('region', { name: 'Limits' })).toContainText('Set to concurrency 2, rate 5');
+
+    await page.getByRole('button', { name: 'Reset' }).click();
+    await limits.set(target, { concurrency: 3, rate }, { actor: 'olga' });
+    await dialog.getByRole('button', { name: 'Reset' }).click();
+    await expect(dialog.getByRole('alert')).toContainText('the concurrency was set to 3');
+    expect(await stored()).toEqual({ concurrency: 3, rate });
+    await dialog.getByRole('button', { name: 'Reset' }).click();
+    await expect.poll(stored).toEqual({});
+  });
+});
+
 test('an operator limits and pauses a group that has no unfinished jobs @postgres', async ({ page, app }) => {
   await app.enqueue('sync', [{ group: 'acme' }]);
   await app.store.ack(await app.lease('sync', 1));

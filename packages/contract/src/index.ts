@@ -261,6 +261,7 @@ export type {
   ErasuresResponse,
   JobActionBody,
   JobActionResponse,
+  JobChangeBody,
   JobResponse,
   JobsQuery,
   JobsResponse,

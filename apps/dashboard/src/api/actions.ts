@@ -5,6 +5,7 @@ import type {
   ErasuresBody,
   ErasuresResponse,
   JobActionResponse,
+  JobChangeBody,
   LimitActionResponse,
   QueuePauseBody,
   QueuePauseResponse,
@@ -21,10 +22,9 @@ const UNAFFECTED_QUERIES = ['meta', 'plan'];
 /** The actions on a single job, as the API names them. */
 export type JobActionKind = 'redrive' | 'runNow' | 'reschedule' | 'cancel' | 'remove' | 'reprioritise' | 'transfer';
 
-export interface JobActionVariables {
+export interface JobActionVariables extends JobChangeBody {
   readonly id: string;
   readonly action: JobActionKind;
-  readonly reason?: string;
   readonly runAtMs?: number;
   readonly priority?: number;
   /** The destination queue of a transfer. */

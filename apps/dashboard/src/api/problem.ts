@@ -24,6 +24,7 @@ export class ApiProblem extends Error implements Problem {
   readonly detail: string;
   readonly code: string;
   readonly requestId: string;
+  readonly current: unknown;
   /** Absent if the request was only meant to read. */
   action: SentAction | undefined;
 
@@ -36,6 +37,7 @@ export class ApiProblem extends Error implements Problem {
     this.detail = problem.detail;
     this.code = problem.code;
     this.requestId = problem.requestId;
+    this.current = problem.current;
   }
 
   /** Whether an immediate retry may succeed. Timeouts are not retried, because the user has already waited long. */
@@ -58,6 +60,11 @@ export class ApiProblem extends Error implements Problem {
 /** Whether Holdfast has reported that something does not exist. A proxy's 404, as in a deployment, proves nothing. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof ApiProblem && error.status === 404 && error.code !== 'HTTP_404';
+}
+
+/** Whether the action was rejected because it would overwrite a change that the operator has not seen. */
+export function isConflict(error: unknown): error is ApiProblem {
+  return error instanceof ApiProblem && error.code === 'CHANGED_MEANWHILE';
 }
 
 /** The action that an error belongs to, if it may have been applied anyway. */
@@ -89,6 +96,7 @@ export async function parseProblem(response: Response, isAction: boolean): Promi
     detail: isAction && mayBeCsrf ? `${asSentence(detail)} ${CSRF_ADVICE}` : detail,
     code: text(fields.code, `HTTP_${status}`),
     requestId: text(fields.requestId, ''),
+    current: fields.current,
   });
 }
 

@@ -13,6 +13,8 @@ export interface SetLimitsBody {
   readonly target: LimitTarget;
   /** `null` clears the override. `weight` is allowed only for groups. */
   readonly limits: GroupLimits | null;
+  /** The override that the sender has seen, or `null` for none. Any other is not replaced: `CHANGED_MEANWHILE`. */
+  readonly expected?: GroupLimits | null;
   /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
   /** Allows a new group that differs from an existing one only in case, outer spaces or Unicode form. */

@@ -317,20 +317,26 @@ export interface JobActionBody {
   readonly reason?: string;
 }
 
+/** The fields of every action that changes a job. */
+export interface JobChangeBody extends JobActionBody {
+  /** The last of the job's `acts` that the sender has seen, or `null`. A later one causes `CHANGED_MEANWHILE`. */
+  readonly expected?: { readonly atMs: number } | null;
+}
+
 /** POST jobs/:id/actions/transfer (operator): moves the job to another queue. */
-export interface TransferBody extends JobActionBody {
+export interface TransferBody extends JobChangeBody {
   readonly queue: string;
   /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
 }
 
 /** POST jobs/:id/actions/reschedule (operator) */
-export interface RescheduleBody extends JobActionBody {
+export interface RescheduleBody extends JobChangeBody {
   readonly runAtMs: number;
 }
 
 /** POST jobs/:id/actions/reprioritise (operator) */
-export interface ReprioritiseBody extends JobActionBody {
+export interface ReprioritiseBody extends JobChangeBody {
   readonly priority: number;
 }
 
@@ -363,6 +369,8 @@ export interface QueuePauseBody {
   /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
   readonly forMs?: number;
+  /** The pause that the sender has seen, or `null` for none. Any other is left as it is: `CHANGED_MEANWHILE`. */
+  readonly expected?: { readonly sinceMs: number; readonly untilMs?: number; readonly actor: string } | null;
   readonly reason?: string;
 }
 
@@ -377,6 +385,8 @@ export interface QueueResumeBody {
   readonly queue: string;
   /** Allows a new queue whose name looks like a misspelling of an existing one. */
   readonly allowNewQueue?: boolean;
+  /** The pause that the sender has seen, or `null` for none. Any other is left as it is: `CHANGED_MEANWHILE`. */
+  readonly expected?: { readonly sinceMs: number; readonly untilMs?: number; readonly actor: string } | null;
   readonly reason?: string;
 }
 

@@ -51,6 +51,8 @@ export interface ScheduleResponse extends ServerTime {
 
 /** POST schedules/pause, resume (operator), remove (admin) */
 export interface ScheduleActionBody extends ScheduleQuery {
+  /** Only for `resume`: the pause that the sender has seen. Any other is not ended: `CHANGED_MEANWHILE`. */
+  readonly expected?: { readonly sinceMs: number; readonly actor: string } | null;
   readonly reason?: string;
 }
 

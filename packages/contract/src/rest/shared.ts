@@ -21,6 +21,8 @@ export interface Problem {
   readonly field?: string;
   /** How long to wait before retrying, in a 429 response. */
   readonly retryAfterMs?: number;
+  /** With `CHANGED_MEANWHILE`: what is stored now. To apply the action anyway, send this as `expected`. */
+  readonly current?: unknown;
 }
 
 /** A payload or result as text. Binary data is base64-encoded. */

@@ -14,6 +14,7 @@ export { checkQueueName, judgeQueueName } from './checks/queue-names.js';
 export { type ExportFormat, exportJobs } from './export-jobs.js';
 export { importJobs } from './importing/import-jobs.js';
 export {
+  ChangedMeanwhileError,
   EmptyPlanError,
   InternalQueueError,
   MisspelledQueueError,

@@ -4,6 +4,7 @@ export type OperatorErrorCode =
   | 'INVALID_REQUEST'
   | 'JOB_NOT_FOUND'
   | 'JOB_STATE'
+  | 'CHANGED_MEANWHILE'
   | 'QUEUE_NOT_FOUND'
   | 'QUEUE_MISSPELLED'
   | 'GROUP_MISSPELLED'
@@ -58,6 +59,18 @@ export class MisspelledQueueError extends OperatorError {
 export class MisspelledGroupError extends OperatorError {
   constructor(message: string, field: string) {
     super('GROUP_MISSPELLED', message, field);
+  }
+}
+
+/** The request has an `expected` value, and would overwrite a change that its sender has not seen. */
+export class ChangedMeanwhileError extends OperatorError {
+  /** What the sender must expect in order to apply the action anyway. */
+  readonly current: object | null;
+
+  /** @param change Says who has changed what. */
+  constructor(change: string, current: object | null) {
+    super('CHANGED_MEANWHILE', `${change} Your request was not applied.`, 'expected');
+    this.current = current;
   }
 }
 

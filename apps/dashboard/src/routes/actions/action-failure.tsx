@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useRouter } from 'wouter';
 import { type LostOutcome, lostOutcomeQuery } from '../../api/lost-actions.js';
-import { ApiProblem, lostAction, type SentAction } from '../../api/problem.js';
+import { ApiProblem, isConflict, lostAction, type SentAction } from '../../api/problem.js';
 import { Button } from '../../components/controls/button.js';
 import { Banner } from '../../components/feedback/banner.js';
 import { showToast } from '../../components/feedback/toasts.js';
@@ -43,8 +43,8 @@ function LiveOutcome({ attempts, cause }: { readonly attempts: readonly SentActi
 /** For a request that has certainly changed nothing. */
 export function FailureBanner({ error }: { readonly error: Error }) {
   return (
-    <Banner tone="danger" title={titleOf(error)}>
-      <VisibleText text={error.message} lines />
+    <Banner tone={isConflict(error) ? 'caution' : 'danger'} title={titleOf(error)}>
+      <VisibleText text={error.message} lines /> {isConflict(error) && actionText.confirmAgain}
       <ErrorCode error={error} />
     </Banner>
   );
@@ -101,5 +101,6 @@ function ErrorCode({ error }: { readonly error: Error | null }) {
 }
 
 function titleOf(error: unknown): string {
+  if (isConflict(error)) return actionText.conflict;
   return error instanceof ApiProblem && error.action === undefined ? actionText.previewFailed : actionText.notApplied;
 }

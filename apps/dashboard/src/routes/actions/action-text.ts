@@ -104,6 +104,8 @@ export const actionText = {
   chooseQueue: (queue: string) => `Use ${queue}`,
   createQueue: (queue: string) => `Create the queue ${queue}`,
   notApplied: 'The action failed',
+  conflict: 'There is a change that you have not seen',
+  confirmAgain: 'Check the form, and confirm again if you still want to apply it.',
   previewFailed: 'The preview failed',
   roleUnknown: 'Your permissions have not loaded yet.',
   readOnly: 'This dashboard is read-only. See the banner above.',

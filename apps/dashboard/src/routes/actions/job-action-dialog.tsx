@@ -10,12 +10,14 @@ import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
 import { FinalFailuresBanner } from './final-failures-banner.js';
 import { useActionParameter } from './use-action-parameter.js';
+import { useExpected } from './use-expected.js';
 import { useSubmitAction } from './use-submit-action.js';
 
 export interface JobActionRequest {
   readonly kind: 'job';
   readonly action: JobActionKind;
-  readonly job: Pick<JobRow, 'id' | 'name' | 'queue' | 'state' | 'attempts' | 'priority' | 'runAtMs'>;
+  readonly job: Pick<JobRow, 'id' | 'name' | 'queue' | 'state' | 'attempts' | 'priority' | 'runAtMs'> &
+    Pick<JobResponse['job'], 'acts'>;
   readonly steps?: JobResponse['steps'];
   readonly onDone?: () => void;
 }
@@ -33,6 +35,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
   const { kind: _kind, ...values } = parameter.action;
   const blockedAt = action === 'redrive' ? request.steps?.blockedAt : undefined;
   const apply = useJobAction();
+  const expected = useExpected(job.acts.at(-1), apply.error);
   const send = useSubmitAction({
     send: apply.mutateAsync,
     onSuccess: () => showToast({ tone: 'done', text: actionText.jobDone(action) }),
@@ -45,6 +48,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
     send({
       id: job.id,
       action,
+      expected,
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
       ...values,
       ...parameter.options,

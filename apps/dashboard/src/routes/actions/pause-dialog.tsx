@@ -1,3 +1,4 @@
+import type { QueuePause } from '@holdfast/contract';
 import { useState } from 'react';
 import { usePauseQueue } from '../../api/actions.js';
 import { showToast } from '../../components/feedback/toasts.js';
@@ -6,6 +7,7 @@ import { visibleName } from '../../format/untrusted-text.js';
 import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
+import { useExpected } from './use-expected.js';
 import { useResume } from './use-resume.js';
 import { useSubmitAction } from './use-submit-action.js';
 
@@ -26,12 +28,14 @@ export function PauseDialog({ request: { queue, group }, onClose }: PauseDialogP
   const [reason, setReason] = useState('');
   const [forMs, setForMs] = useState('');
   const pause = usePauseQueue();
+  // Pause is only offered for what is not paused.
+  const expected = useExpected<QueuePause>(null, pause.error);
   const resume = useResume();
   const name = visibleName(group ?? queue);
   const send = useSubmitAction({
     send: pause.mutateAsync,
-    onSuccess: ({ warnings }) => {
-      const undo = { label: actionText.undo, run: () => resume(queue, group) };
+    onSuccess: ({ paused, warnings }) => {
+      const undo = { label: actionText.undo, run: () => resume({ queue, group, expected: paused }) };
       const detail = warnings && { detail: warnings.join(' ') };
       showToast({ tone: 'done', text: actionText.paused(name), action: undo, ...detail });
     },
@@ -41,6 +45,7 @@ export function PauseDialog({ request: { queue, group }, onClose }: PauseDialogP
     send({
       queue,
       group,
+      expected,
       ...(forMs === '' ? {} : { forMs: Number(forMs) }),
       ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
     });

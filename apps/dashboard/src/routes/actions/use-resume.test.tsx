@@ -17,7 +17,7 @@ function ClosesAndResumes({ onChosen }: { readonly onChosen: () => void }) {
   const resume = useResume();
   const choose = () => {
     onChosen();
-    setTimeout(() => resume('mail'));
+    setTimeout(() => resume({ queue: 'mail' }));
   };
   return (
     <button type="button" onClick={choose}>

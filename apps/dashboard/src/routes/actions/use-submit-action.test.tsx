@@ -22,6 +22,8 @@ const plan = {
   ...{ ineligible: {}, asOfMs: Date.now(), expiresAtMs: Date.now() + 60_000 },
 };
 
+const DEAD = { ...deadJob(), acts: [] };
+
 afterEach(() => {
   dismissToasts();
   act(() => unwatchOperation('o1'));
@@ -85,7 +87,7 @@ it('reports a failure after its dialog was closed, and leaves the next dialog op
   });
   renderInPage(
     <>
-      <OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />
+      <OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: DEAD }} />
       <OpenButton label="Pause" request={{ kind: 'pause', queue: 'mail' }} />
     </>,
   );
@@ -113,7 +115,7 @@ function lossyServer(lose: () => Promise<Response> = () => Promise.reject(new Ty
 }
 
 async function retryJob() {
-  const page = renderInPage(<OpenButton label="Open" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />);
+  const page = renderInPage(<OpenButton label="Open" request={{ kind: 'job', action: 'redrive', job: DEAD }} />);
   await userEvent.click(screen.getByRole('button', { name: 'Open' }));
   await userEvent.click(await screen.findByRole('button', { name: 'Retry' }));
   return page;
@@ -176,7 +178,7 @@ it('leaves no notice of a lost attempt if the next one succeeds', async () => {
 it.each([409, 501, 507])('reports a definite failure for status %d', async (status) => {
   const body = { code: 'REFUSED', detail: 'Rejected.' };
   mockApi({ 'GET meta': () => ({ body: meta }), 'POST jobs/abcde-1/actions/redrive': () => ({ status, body }) });
-  renderInPage(<OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />);
+  renderInPage(<OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: DEAD }} />);
   await userEvent.click(screen.getByRole('button', { name: 'Retry it' }));
   await userEvent.click(await screen.findByRole('button', { name: 'Retry' }));
   expect((await screen.findByRole('alert')).textContent).toMatch(/^The action failed/);
@@ -188,7 +190,7 @@ it('sends one request when confirmed twice before a re-render', async () => {
     'GET meta': () => ({ body: meta }),
     [`POST ${path}`]: () => ({ status: 409, body: { detail: 'Job is already ready.' } }),
   });
-  renderInPage(<OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: deadJob() }} />);
+  renderInPage(<OpenButton label="Retry it" request={{ kind: 'job', action: 'redrive', job: DEAD }} />);
   await userEvent.click(screen.getByRole('button', { name: 'Retry it' }));
   const confirm = await screen.findByRole('button', { name: 'Retry' });
   act(() => {
@@ -258,4 +260,15 @@ it('learns from a rejected request ID that a lost attempt was applied, without a
   await screen.findByRole('button', { name: 'Send as a new action' });
   expect(banner()).toMatch(/^Your first attempt was applied/);
   expect(banner()).not.toContain('Nothing was stored');
+});
+
+it('keeps the form after a conflict, and then expects what it has shown', async () => {
+  const path = 'POST jobs/abcde-1/actions/redrive';
+  const body = { code: 'CHANGED_MEANWHILE', detail: 'Meanwhile, "olga" has retried the job.', current: { atMs: 7 } };
+  const requests = mockApi({ 'GET meta': () => ({ body: meta }), [path]: () => ({ status: 409, body }) });
+  await retryJob();
+  expect((await screen.findByRole('alert')).textContent).toMatch(/"olga" has retried the job.*confirm again/);
+  await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+  const bodies = () => requests.filter(({ method }) => method === 'POST').map((request) => request.body);
+  await waitFor(() => expect(bodies()).toEqual([{ expected: null }, { expected: { atMs: 7 } }]));
 });

@@ -47,7 +47,7 @@ interface SilenceButtonProps {
 }
 
 export function SilenceButton({ label: title, alertKey: key, silence }: SilenceButtonProps) {
-  const setSilence = useSetSilence(key);
+  const setSilence = useSetSilence(key, silence);
   const choices = [...text.durations, ...(silence ? [{ label: text.endSilence, durationMs: 0 }] : [])];
   if (useDeniedReason('operator') !== undefined) {
     return (

@@ -17,8 +17,9 @@ export function SilenceNotices() {
     .map((silence) => <SilenceNotice key={silence.key} silence={silence} />);
 }
 
-function SilenceNotice({ silence: { key, actor, untilMs } }: { readonly silence: AlertSilence }) {
-  const setSilence = useSetSilence(key);
+function SilenceNotice({ silence }: { readonly silence: AlertSilence }) {
+  const { key, actor, untilMs } = silence;
+  const setSilence = useSetSilence(key, silence);
   const action = (
     <ActionButton requiredRole="operator" size="small" onAction={() => setSilence(0)}>
       {text.endSilence}
@@ -32,10 +33,10 @@ function SilenceNotice({ silence: { key, actor, untilMs } }: { readonly silence:
 }
 
 /** A duration of 0 ends the silence. */
-export function useSetSilence(key: string): (durationMs: number) => void {
+export function useSetSilence(key: string, shown: AlertSilence | undefined): (durationMs: number) => void {
   const { mutateAsync } = useSilenceAlert();
   return (durationMs) =>
-    void mutateAsync({ key, durationMs }).catch((error: unknown) =>
+    void mutateAsync({ key, durationMs, expected: shown ?? null }).catch((error: unknown) =>
       showFailureToast(error, durationMs === 0 ? text.endSilence : text.silence),
     );
 }

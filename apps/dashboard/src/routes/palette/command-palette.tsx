@@ -143,7 +143,7 @@ function useCommands(): readonly Command[] {
     canOperate,
     go: (href) => navigate(keepRange(href)),
     openDialog,
-    resume,
+    resume: (queue) => resume({ queue }),
     togglePause,
     toggleTimeZone,
     theme: chooseTheme,

@@ -64,7 +64,11 @@ export function PauseButton({ queue, label }: QueueButtonProps) {
       requiredRole="operator"
       aria-label={description}
       title={description}
-      onAction={() => (isPaused ? resume(queue.name) : openDialog({ kind: 'pause', queue: queue.name }))}
+      onAction={() =>
+        queue.paused
+          ? resume({ queue: queue.name, expected: queue.paused })
+          : openDialog({ kind: 'pause', queue: queue.name })
+      }
     >
       <Icon name={isPaused ? 'play' : 'pause'} size={14} />
       {label}

@@ -23,6 +23,7 @@ import type { ActivityLog } from '../audit/activity-log.js';
 import { countsOf } from '../audit/entry-parts.js';
 import { actionTarget } from '../bulk/bulk-plan.js';
 import { checkQueueName, type NamedQueue, rejectInternalQueue } from '../checks/queue-names.js';
+import { rejectUnseenActions, type SeenAction } from '../checks/unseen-changes.js';
 import { noSuchJob, OperatorError } from '../operator-error.js';
 import type { RedactedJobs } from '../redaction/redacted-jobs.js';
 import { retryFromStep } from '../steps/retry-from-step.js';
@@ -51,16 +52,23 @@ export class JobActions {
   }
 
   /**
+   * @param expected The last operator action on the job that the sender has seen.
    * @returns the redacted job after the change, unless it is gone
    * @throws OperatorError if the job does not exist, or its state does not allow the change
    */
-  async change(id: JobId, change: JobChange, by: ActingPerson): Promise<Omit<JobActionResponse, 'serverTimeMs'>> {
+  async change(
+    id: JobId,
+    change: JobChange,
+    by: ActingPerson,
+    expected?: SeenAction,
+  ): Promise<Omit<JobActionResponse, 'serverTimeMs'>> {
     const { kind } = change;
     if (change.kind === 'transfer') {
       await checkQueueName(this.#store, change);
       await checkTransfer(this.#store, { ids: [id] }, change.queue);
     }
     const job = await this.#find(id);
+    rejectUnseenActions(job.acts, expected, { ...by, act: kind });
     if (LIFECYCLE[job.state][kind] === 'refused') throw stateConflict(kind, job.state);
     if (job.suspended && kind === 'runNow') throw stateConflict(kind, 'waiting for another job to end');
     if (kind === 'redrive' && job.attempts === 0) throw neverStarted();

@@ -5,10 +5,12 @@ import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { checkQueueName, type NamedQueue } from '../checks/queue-names.js';
 import type { SimilarNames } from '../checks/similar-names.js';
+import { rejectUnseenPause, type SeenPause } from '../checks/unseen-changes.js';
 
 /** A queue, or one of its groups. */
 interface PauseTarget extends NamedQueue {
   readonly group?: string | undefined;
+  readonly expected?: SeenPause;
 }
 
 /** Pauses and resumes queues and their groups. */
@@ -32,11 +34,13 @@ export class QueueActions {
     const options = forMs === undefined ? {} : { forMs };
     const { isNew } = await checkQueueName(this.#store, request);
     checkedPause(queue, actionOrigin(by), options);
+    const check = (current: QueuePause | undefined) => rejectUnseenPause(current, request.expected, { ...by, forMs });
     if (group === undefined) {
+      await this.#checkQueue(request, check);
       const run = () => this.#store.pause(queue, actionOrigin(by), options);
       return { paused: await this.#activity.record(by, 'pause', { queue }, run), isNew };
     }
-    const limits = this.#limitsFor(group);
+    const limits = this.#limitsFor(group).checking(({ paused }) => check(paused));
     const warnings = request.allowNewGroup ? [] : await this.#names.checkGroup(queue, group, 'group');
     const run = () => limits.pauseGroup(queue, group, actionOrigin(by), options);
     const paused = await this.#activity.record(by, 'pauseGroup', { queue, group }, run);
@@ -47,12 +51,19 @@ export class QueueActions {
   async resume(request: PauseTarget, by: ActingPerson): Promise<boolean> {
     const { queue, group } = request;
     await checkQueueName(this.#store, request);
+    const check = (current: QueuePause | undefined) => rejectUnseenPause(current, request.expected);
     if (group === undefined) {
+      await this.#checkQueue(request, check);
       return this.#activity.record(by, 'resume', { queue }, () => this.#store.resume(queue, actionOrigin(by)));
     }
-    const limits = this.#limitsFor(group);
+    const limits = this.#limitsFor(group).checking(({ paused }) => check(paused));
     const run = () => limits.resumeGroup(queue, group, actionOrigin(by));
     return this.#activity.record(by, 'resumeGroup', { queue, group }, run);
+  }
+
+  /** A store cannot pause or resume a queue conditionally, so a change right after this check is not noticed. */
+  async #checkQueue({ queue, expected }: PauseTarget, check: (current: QueuePause | undefined) => void): Promise<void> {
+    if (expected !== undefined) check((await this.#store.queues([queue])).find(({ name }) => name === queue)?.paused);
   }
 
   /** Rejects an invalid group before it gets an audit entry. */

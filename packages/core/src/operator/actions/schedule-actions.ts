@@ -5,6 +5,7 @@ import type { ActivityLog, EntryDetails } from '../audit/activity-log.js';
 import { createdOutcome } from '../audit/entry-parts.js';
 import { requestKey } from '../audit/request-key.js';
 import { rejectInternalQueue } from '../checks/queue-names.js';
+import { rejectUnseenPause, type SeenPause } from '../checks/unseen-changes.js';
 
 type ScheduleCall<Result> = (schedules: Schedules, queue: string, key: string, by: ActionOrigin) => Promise<Result>;
 
@@ -29,8 +30,11 @@ export class ScheduleActions {
   }
 
   /** @returns `false` if it was not paused */
-  resume(name: ScheduleQuery, by: ActingPerson): Promise<boolean> {
-    return this.#apply('resumeSchedule', name, by, (schedules, ...target) => schedules.resume(...target));
+  resume(name: ScheduleQuery, by: ActingPerson, expected?: SeenPause): Promise<boolean> {
+    return this.#apply('resumeSchedule', name, by, async (schedules, queue, key, origin) => {
+      if (expected !== undefined) rejectUnseenPause((await schedules.getOrThrow(queue, key)).paused, expected);
+      return schedules.resume(queue, key, origin);
+    });
   }
 
   runNow(name: ScheduleQuery, by: ActingPerson): Promise<{ readonly id: JobId }> {

@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import type { Alert, AlertsResponse, Clock, JobStore } from '@holdfast/contract';
+import type { Alert, AlertsResponse, Clock, JobStore, SilenceAlertBody } from '@holdfast/contract';
 import { HEARTBEATS, isAlive, maskAddresses } from '@holdfast/contract/internal';
 import { Alarm } from '../../runtime/alarm.js';
 import { monitoringView } from '../../runtime/monitoring-view.js';
 import type { ActingPerson } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
+import { rejectUnseenSilence } from '../checks/unseen-changes.js';
 import { OperatorError } from '../operator-error.js';
 import type { Redaction } from '../redaction/redaction.js';
 import type { FiringAlert } from '../warnings/problem-list.js';
@@ -94,7 +95,12 @@ export class Alerts {
   }
 
   /** @returns when the silence ends */
-  async silence(key: string, durationMs: number, by: ActingPerson): Promise<number> {
+  async silence(
+    key: string,
+    durationMs: number,
+    by: ActingPerson,
+    expected?: SilenceAlertBody['expected'],
+  ): Promise<number> {
     const { state } = await this.#storage.read();
     const queues = (await this.#store.queues()).map(({ name }) => ({ key: `queue:${name}` }));
     const alert = allAlerts(state, await this.#storage.history()).find((other) => other.key === key);
@@ -108,6 +114,12 @@ export class Alerts {
     }
     const run = () =>
       this.#storage.update(({ state, nowMs }) => {
+        rejectUnseenSilence(
+          state.silences.find((other) => other.key === key),
+          expected,
+          by,
+          nowMs,
+        );
         const silence = { key, untilMs: nowMs + durationMs, actor: by.actor, problem: alert && problemOf(alert) };
         const others = state.silences.filter((other) => !(alert ? silencesProblem(other, alert) : other.key === key));
         state.silences = [...others, silence].filter(({ untilMs }) => untilMs > nowMs);

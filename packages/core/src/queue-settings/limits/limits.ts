@@ -10,6 +10,7 @@ import {
   type JobStore,
   type LimitReason,
   type LimitScope,
+  type LimitSettings,
   type LimitTarget,
   type PauseOptions,
   type QueueLimitStatus,
@@ -45,10 +46,21 @@ import { type LimitChange, LimitTable } from './limit-table.js';
 export class Limits {
   readonly #store: JobStore;
   readonly #table: LimitTable;
+  #check: ((settings: LimitSettings) => void) | undefined;
 
   constructor(store: JobStore) {
     this.#store = checkedStore(store);
     this.#table = new LimitTable(this.#store);
+  }
+
+  /**
+   * Returns a copy that passes a target's settings to `check`, and changes exactly those settings unless it throws.
+   * @internal
+   */
+  checking(check: (settings: LimitSettings) => void): Limits {
+    const copy = new Limits(this.#store);
+    copy.#check = check;
+    return copy;
   }
 
   /**
@@ -155,7 +167,11 @@ export class Limits {
   }
 
   #change(target: LimitTarget, apply: LimitChange['apply']): Promise<boolean> {
-    return this.#table.update([{ target, apply }]);
+    const checked: LimitChange['apply'] = (settings, nowMs) => {
+      this.#check?.(settings);
+      return apply(settings, nowMs);
+    };
+    return this.#table.update([{ target, apply: checked }]);
   }
 
   async #requireLimiter(argument: string, name: string, declared: readonly string[] = []): Promise<void> {

@@ -4,7 +4,7 @@ import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { OperatorController } from '../http/operator-controller.js';
-import { FLOWS_QUERY, JOB_ACTION_BODY, RETRY_BODY, validate } from '../http/request-schema.js';
+import { FLOW_RETRY_BODY, FLOWS_QUERY, JOB_ACTION_BODY, validate } from '../http/request-schema.js';
 
 /** Flows and batches. */
 @ApiController('flows')
@@ -40,7 +40,7 @@ export class FlowsController extends OperatorController {
 
   async #perform(action: 'retry' | 'cancel' | 'remove', request: AdminRequest, response: unknown): Promise<void> {
     const { reason, ...options } = validate(
-      action === 'retry' ? RETRY_BODY : JOB_ACTION_BODY,
+      action === 'retry' ? FLOW_RETRY_BODY : JOB_ACTION_BODY,
       request.body ?? {},
       'body',
     );

@@ -1,5 +1,10 @@
 import { HoldfastError, type HoldfastErrorCode, type Problem } from '@holdfast/contract';
-import { EmptyPlanError, OperatorError, type OperatorErrorCode } from '@holdfast/core/internal/operator';
+import {
+  ChangedMeanwhileError,
+  EmptyPlanError,
+  OperatorError,
+  type OperatorErrorCode,
+} from '@holdfast/core/internal/operator';
 import { HttpException } from '@nestjs/common';
 
 /** The problem codes that originate in the admin module. */
@@ -46,6 +51,7 @@ const STATUS_OF: Record<OperatorErrorCode | HoldfastErrorCode, number> = {
   INVALID_REQUEST: 400,
   JOB_NOT_FOUND: 404,
   JOB_STATE: 409,
+  CHANGED_MEANWHILE: 409,
   QUEUE_NOT_FOUND: 404,
   QUEUE_MISSPELLED: 400,
   GROUP_MISSPELLED: 400,
@@ -121,7 +127,7 @@ const THROTTLED =
   "The application's rate limiter rejected this request. In the decorators option of HoldfastAdminModule, raise the limit with Throttle(), or use SkipThrottle() if your guards and authorize check no password.";
 const UNEXPECTED = 'Internal server error. Search the server log for this request id to find the cause.';
 
-export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' | 'retryAfterMs'>;
+export type Explanation = Pick<Problem, 'status' | 'code' | 'detail' | 'field' | 'retryAfterMs' | 'current'>;
 
 /** Converts any thrown value to what the client may see. Messages of unexpected errors are never included. */
 export function explain(thrown: unknown): Explanation {
@@ -137,7 +143,8 @@ export function explain(thrown: unknown): Explanation {
     const { code, message, field } = thrown;
     const status = thrown instanceof EmptyPlanError ? 422 : STATUS_OF[code];
     const detail = code in HINTS ? `${message} ${HINTS[code]}` : message;
-    return { status, code, detail, ...(field === undefined ? {} : { field }) };
+    const current = thrown instanceof ChangedMeanwhileError && { current: thrown.current };
+    return { status, code, detail, ...(field === undefined ? {} : { field }), ...current };
   }
   if (thrown instanceof HoldfastError) {
     const status = STATUS_OF[thrown.code] ?? 500;

@@ -315,12 +315,36 @@ export const allowNewQueue = option('Accepts a new queue whose name looks like a
 export const ACTION_ID_HEADER = 'X-Holdfast-Action-Id';
 export const ACTION_ID = z.string().regex(/^[\w-]{1,64}$/, { error: 'must be 1 to 64 letters, digits, - or _' });
 
+/** The condition of an action, so that it overwrites no change that its sender has not seen. */
+export function expected<Schema extends z.ZodType>(schema: Schema, what: string) {
+  return optional(
+    schema.nullable(),
+    `${what} that you have seen, or \`null\` if there was none. If the action would overwrite a later change, it ` +
+      'fails with `CHANGED_MEANWHILE`. Default: no check.',
+  );
+}
+
+/** For a field of `expected`. */
+export const seenTime = integer(0, Number.MAX_SAFE_INTEGER).describe('As it was returned, in epoch milliseconds.');
+const seenPause = expected(
+  z.object({
+    sinceMs: seenTime,
+    untilMs: optional(seenTime, 'Absent for a pause without an end.'),
+    actor: z.string().describe('Who paused it.'),
+  }),
+  'The pause',
+);
+
 export const JOB_ACTION_BODY = z.strictObject({ reason }, BODY_ERROR);
-export const RETRY_BODY = JOB_ACTION_BODY.extend(REDRIVE_OPTIONS);
+export const JOB_CHANGE_BODY = JOB_ACTION_BODY.extend({
+  expected: expected(z.object({ atMs: seenTime }), "The last of the job's `acts`"),
+});
+export const RETRY_BODY = JOB_CHANGE_BODY.extend(REDRIVE_OPTIONS);
+export const FLOW_RETRY_BODY = JOB_ACTION_BODY.extend(REDRIVE_OPTIONS);
 const runAtMs = integer(0, timeMsMax).describe('The new start time, in epoch milliseconds.');
-export const RESCHEDULE_BODY = z.strictObject({ runAtMs, reason }, BODY_ERROR);
-export const REPRIORITISE_BODY = z.strictObject({ priority, reason }, BODY_ERROR);
-export const TRANSFER_BODY = z.strictObject({ queue: destination, allowNewQueue, reason }, BODY_ERROR);
+export const RESCHEDULE_BODY = JOB_CHANGE_BODY.extend({ runAtMs });
+export const REPRIORITISE_BODY = JOB_CHANGE_BODY.extend({ priority });
+export const TRANSFER_BODY = JOB_CHANGE_BODY.extend({ queue: destination, allowNewQueue });
 const payloadText = z.string().max(PAYLOAD_LENGTH_MAX);
 export const CLONE_BODY = z.strictObject(
   {
@@ -380,11 +404,15 @@ export const QUEUE_PAUSE_BODY = z.strictObject(
     queue: targetQueue,
     allowNewQueue,
     forMs: optional(integer(1, STORE_LIMITS.delayMsMax), 'How long the pause lasts. Default: until you resume.'),
+    expected: seenPause,
     reason,
   },
   BODY_ERROR,
 );
-export const QUEUE_RESUME_BODY = z.strictObject({ queue: targetQueue, allowNewQueue, reason }, BODY_ERROR);
+export const QUEUE_RESUME_BODY = z.strictObject(
+  { queue: targetQueue, allowNewQueue, expected: seenPause, reason },
+  BODY_ERROR,
+);
 
 const scheduleKey = text(STORE_LIMITS.scheduleKeyBytesMax);
 const SCHEDULE_NAME = { queue: targetQueue, key: scheduleKey.describe("The schedule's key within its queue.") };
@@ -405,6 +433,7 @@ export const SCHEDULES_QUERY = z
   });
 export const SCHEDULE_QUERY = z.strictObject(SCHEDULE_NAME);
 export const SCHEDULE_ACTION_BODY = z.strictObject({ ...SCHEDULE_NAME, reason }, BODY_ERROR);
+export const SCHEDULE_RESUME_BODY = SCHEDULE_ACTION_BODY.extend({ expected: seenPause });
 export const BACKFILL_BODY = SCHEDULE_ACTION_BODY.safeExtend({
   fromMs: integer(0, timeMsMax).describe('The start of the range, in epoch milliseconds.'),
   toMs: integer(0, timeMsMax).describe(

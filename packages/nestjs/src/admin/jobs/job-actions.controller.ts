@@ -1,4 +1,4 @@
-import type { CloneResponse, JobActionResponse } from '@holdfast/contract';
+import type { CloneResponse, JobActionResponse, JobChangeBody } from '@holdfast/contract';
 import type { JobChange } from '@holdfast/core/internal/operator';
 import { Post, Req, Res } from '@nestjs/common';
 import { NeedsRole } from '../auth/admin-access.guard.js';
@@ -8,7 +8,7 @@ import { ApiError } from '../http/api-error.js';
 import { OperatorController } from '../http/operator-controller.js';
 import {
   CLONE_BODY,
-  JOB_ACTION_BODY,
+  JOB_CHANGE_BODY,
   REPRIORITISE_BODY,
   RESCHEDULE_BODY,
   RETRY_BODY,
@@ -16,14 +16,19 @@ import {
   validate,
 } from '../http/request-schema.js';
 
+interface CommonFields {
+  readonly expected?: JobChangeBody['expected'] | undefined;
+  readonly reason?: string | undefined;
+}
+
 /** Operator actions on a single job. If the job's state does not allow the action, the response is 409. */
 @ApiController('jobs/:id/actions')
 export class JobActionsController extends OperatorController {
   @Post('redrive')
   @NeedsRole('operator')
   redrive(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { reason, ...options } = validate(RETRY_BODY, request.body ?? {}, 'body');
-    return this.#perform({ kind: 'redrive', ...options }, request, response, reason);
+    const { expected, reason, ...options } = validate(RETRY_BODY, request.body ?? {}, 'body');
+    return this.#perform({ kind: 'redrive', ...options }, request, response, { expected, reason });
   }
 
   @Post('runNow')
@@ -47,22 +52,22 @@ export class JobActionsController extends OperatorController {
   @Post('reschedule')
   @NeedsRole('operator')
   reschedule(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { runAtMs, reason } = validate(RESCHEDULE_BODY, request.body, 'body');
-    return this.#perform({ kind: 'reschedule', runAtMs }, request, response, reason);
+    const { runAtMs, ...common } = validate(RESCHEDULE_BODY, request.body, 'body');
+    return this.#perform({ kind: 'reschedule', runAtMs }, request, response, common);
   }
 
   @Post('reprioritise')
   @NeedsRole('operator')
   reprioritise(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { priority, reason } = validate(REPRIORITISE_BODY, request.body, 'body');
-    return this.#perform({ kind: 'reprioritise', priority }, request, response, reason);
+    const { priority, ...common } = validate(REPRIORITISE_BODY, request.body, 'body');
+    return this.#perform({ kind: 'reprioritise', priority }, request, response, common);
   }
 
   @Post('transfer')
   @NeedsRole('operator')
   transfer(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { queue, allowNewQueue, reason } = validate(TRANSFER_BODY, request.body, 'body');
-    return this.#perform({ kind: 'transfer', queue, allowNewQueue }, request, response, reason);
+    const { queue, allowNewQueue, ...common } = validate(TRANSFER_BODY, request.body, 'body');
+    return this.#perform({ kind: 'transfer', queue, allowNewQueue }, request, response, common);
   }
 
   @Post('clone')
@@ -82,13 +87,13 @@ export class JobActionsController extends OperatorController {
   }
 
   #performSimple(change: JobChange, request: AdminRequest, response: unknown): Promise<void> {
-    const { reason } = validate(JOB_ACTION_BODY, request.body ?? {}, 'body');
-    return this.#perform(change, request, response, reason);
+    const common = validate(JOB_CHANGE_BODY, request.body ?? {}, 'body');
+    return this.#perform(change, request, response, common);
   }
 
-  async #perform(change: JobChange, request: AdminRequest, response: unknown, reason?: string): Promise<void> {
-    const by = this.senderOf(change, request, reason);
-    const result = await this.operator.actions.job.change(String(request.params.id), change, by);
+  async #perform(change: JobChange, request: AdminRequest, response: unknown, common: CommonFields): Promise<void> {
+    const by = this.senderOf(change, request, common.reason);
+    const result = await this.operator.actions.job.change(String(request.params.id), change, by, common.expected);
     this.reply.json<JobActionResponse>(response, result);
   }
 }

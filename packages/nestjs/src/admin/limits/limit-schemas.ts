@@ -4,6 +4,7 @@ import {
   allowNewQueue,
   amount,
   BODY_ERROR,
+  expected,
   flag,
   groupKey,
   integer,
@@ -73,6 +74,7 @@ export const SET_LIMITS_BODY = z.strictObject(
         'Replaces any previous override of the target. A field that you omit has the value that your code declares. ' +
           'Pass `null` to remove the whole override.',
       ),
+    expected: expected(limits, 'The `limits` of the override'),
     allowNewQueue,
     allowNewGroup,
     reason,

@@ -2,11 +2,13 @@ import { z } from 'zod';
 import {
   BODY_ERROR,
   booleanFlag,
+  expected,
   integer,
   limitParameter,
   optional,
   queueName,
   reason,
+  seenTime,
   text,
 } from '../http/request-schema.js';
 import { rangeQuery } from './history-schemas.js';
@@ -29,6 +31,7 @@ export const SILENCE_ALERT_BODY = z.strictObject(
       'The `key` of an alert. The key `*` silences all alerts, and a key such as `queue:mail` those of one queue.',
     ),
     durationMs: integer(0, SILENCE_MS_MAX).describe('How long the silence lasts. A duration of 0 ends a silence.'),
+    expected: expected(z.object({ untilMs: seenTime }), 'The silence with this key'),
     reason,
   },
   BODY_ERROR,

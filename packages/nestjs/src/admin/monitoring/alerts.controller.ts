@@ -20,8 +20,8 @@ export class AlertsController extends OperatorController {
   @Post('silence')
   @NeedsRole('operator')
   async silence(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { key, durationMs, reason } = validate(SILENCE_ALERT_BODY, request.body, 'body');
-    const untilMs = await this.operator.alerts.silence(key, durationMs, this.sender(request, reason));
+    const { key, durationMs, expected, reason } = validate(SILENCE_ALERT_BODY, request.body, 'body');
+    const untilMs = await this.operator.alerts.silence(key, durationMs, this.sender(request, reason), expected);
     this.reply.json<SilenceAlertResponse>(response, { untilMs });
   }
 

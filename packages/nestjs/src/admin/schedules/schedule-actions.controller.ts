@@ -5,7 +5,7 @@ import { NeedsRole } from '../auth/admin-access.guard.js';
 import type { AdminRequest } from '../http/admin-request.js';
 import { ApiController } from '../http/api-controller.decorator.js';
 import { OperatorController } from '../http/operator-controller.js';
-import { BACKFILL_BODY, SCHEDULE_ACTION_BODY, validate } from '../http/request-schema.js';
+import { BACKFILL_BODY, SCHEDULE_ACTION_BODY, SCHEDULE_RESUME_BODY, validate } from '../http/request-schema.js';
 
 @ApiController('schedules')
 export class ScheduleActionsController extends OperatorController {
@@ -20,8 +20,8 @@ export class ScheduleActionsController extends OperatorController {
   @Post('resume')
   @NeedsRole('operator')
   async resume(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
-    const { reason, ...name } = validate(SCHEDULE_ACTION_BODY, request.body, 'body');
-    const changed = await this.operator.actions.schedule.resume(name, this.sender(request, reason));
+    const { expected, reason, ...name } = validate(SCHEDULE_RESUME_BODY, request.body, 'body');
+    const changed = await this.operator.actions.schedule.resume(name, this.sender(request, reason), expected);
     this.reply.json<ScheduleActionResponse>(response, { changed });
   }
 

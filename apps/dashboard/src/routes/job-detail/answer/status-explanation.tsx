@@ -9,7 +9,7 @@ import { ActionButton, useDeniedReason } from '../../actions/action-button.js';
 import { useActionDialog } from '../../actions/action-dialog-provider.js';
 import { actionText } from '../../actions/action-text.js';
 import { appliesTo, isInternalQueue } from '../../actions/job-actions.js';
-import { useResume } from '../../actions/use-resume.js';
+import { type ResumeRequest, useResume } from '../../actions/use-resume.js';
 import { flowHref } from '../../flows/flow-href.js';
 import { queueHref } from '../../queue/queue-href.js';
 import { FailingJobNote } from '../failing-job.js';
@@ -94,8 +94,8 @@ function Dependencies({
 
 function ReasonAction({ response: { job, steps, waitingStep }, reason }: ReasonProps) {
   const openDialog = useActionDialog();
-  if (reason.kind === 'queuePaused') return <ResumeButton queue={job.queue} />;
-  if (reason.kind === 'groupPaused') return <ResumeButton queue={job.queue} group={job.group} />;
+  if (reason.kind === 'queuePaused') return <ResumeButton queue={job.queue} expected={reason} />;
+  if (reason.kind === 'groupPaused') return <ResumeButton queue={job.queue} group={job.group} expected={reason} />;
   if (reason.kind === 'waitsInStep' && waitingStep?.messages) return <SendButton jobId={job.id} step={waitingStep} />;
   if (reason.kind === 'rateLimited' && reason.rate === undefined) {
     return (
@@ -117,14 +117,14 @@ function ReasonAction({ response: { job, steps, waitingStep }, reason }: ReasonP
 }
 
 /** Lets the user resume a paused queue or group without leaving the job. */
-function ResumeButton({ queue, group }: { readonly queue: string; readonly group?: string | undefined }) {
+function ResumeButton(request: ResumeRequest) {
   const resume = useResume();
   return (
     <ActionButton
       requiredRole="operator"
       variant="primary"
-      aria-label={actionText.resumeQueue(visibleText(group ?? queue))}
-      onAction={() => resume(queue, group)}
+      aria-label={actionText.resumeQueue(visibleText(request.group ?? request.queue))}
+      onAction={() => resume(request)}
     >
       <Icon name="play" size={12} />
       {actionText.resume}

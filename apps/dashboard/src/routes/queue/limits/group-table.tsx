@@ -106,7 +106,11 @@ function GroupButtons({ queue, defaults, status, onRequest }: RowProps) {
       <ActionButton
         {...BUTTON}
         aria-label={toggle}
-        onAction={() => (paused === undefined ? openDialog({ kind: 'pause', queue, group }) : resume(queue, group))}
+        onAction={() =>
+          paused === undefined
+            ? openDialog({ kind: 'pause', queue, group })
+            : resume({ queue, group, expected: paused })
+        }
       >
         <Icon name={paused === undefined ? 'pause' : 'play'} size={14} />
         {paused === undefined ? text.pause : text.resume}

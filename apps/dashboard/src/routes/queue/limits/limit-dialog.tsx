@@ -5,8 +5,9 @@ import { Dialog } from '../../../components/overlays/dialog.js';
 import { ActionForm, ReasonField } from '../../actions/action-form.js';
 import form from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
+import { useExpected } from '../../actions/use-expected.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
-import { draftOf, draftProblem, overrideOf } from './limit-draft.js';
+import { draftOf, draftProblem, mergeDraft, overrideOf } from './limit-draft.js';
 import { LimitFields } from './limit-fields.js';
 import type { LimitSubject } from './limit-subject.js';
 import { limitsText as text } from './limits-text.js';
@@ -28,6 +29,10 @@ export function LimitDialog({ request: { kind, subject }, onClose }: LimitDialog
   const [reason, setReason] = useState('');
   const limits = overrideOf(draft);
   const set = useSetLimits();
+  const expected = useExpected(override?.limits, set.error, (before, current) => {
+    // A reset still removes the whole override, which the operator has now seen.
+    if (kind === 'change' || limits !== null) setDraft(mergeDraft(subject, draft, before, current));
+  });
   const send = useSubmitAction({
     send: set.mutateAsync,
     onSuccess: ({ changed, warnings }) =>
@@ -44,10 +49,10 @@ export function LimitDialog({ request: { kind, subject }, onClose }: LimitDialog
       <ActionForm
         error={set.error}
         busy={set.isPending}
-        confirm={limits === null && override !== undefined ? text.reset : text.form.save}
+        confirm={limits === null && expected !== null ? text.reset : text.form.save}
         disabledReason={draftProblem(draft)}
         idempotent
-        onSubmit={() => send({ target, limits, reason })}
+        onSubmit={() => send({ target, limits, expected, reason })}
         onClose={onClose}
       >
         <p className={form.description}>{text.form.description(target)}</p>

@@ -34,6 +34,26 @@ export function draftOf({ limits, inherited }: LimitSubject, own: GroupLimits = 
   };
 }
 
+/** Takes over a colleague's change from `before` to `current`, except in the limits that the draft changes too. */
+export function mergeDraft(
+  subject: LimitSubject,
+  draft: LimitDraft,
+  before: GroupLimits | null,
+  current: GroupLimits | null,
+): LimitDraft {
+  const draftFor = (own: GroupLimits | null) =>
+    draftOf({ ...subject, limits: { ...subject.inherited, ...own } }, own ?? {});
+  const [base, mine] = [overrideOf(draftFor(before)), overrideOf(draft)];
+  const isEdited = (limit: keyof GroupLimits) => JSON.stringify(mine?.[limit]) !== JSON.stringify(base?.[limit]);
+  const { concurrencyMode, concurrency, weight, ...rate } = draft;
+  return {
+    ...draftFor(current),
+    ...(isEdited('concurrency') && { concurrencyMode, concurrency }),
+    ...(isEdited('rate') && rate),
+    ...(isEdited('weight') && { weight }),
+  };
+}
+
 /** Why the draft cannot be sent yet, or `undefined` if it can. */
 export function draftProblem(draft: LimitDraft): string | undefined {
   const weight = draft.weight.trim();
