@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { type LostOutcome, lostOutcomeQuery } from '../../api/lost-actions.js';
 import { ApiProblem, lostAction, type SentAction } from '../../api/problem.js';
 import { newRequestId } from '../../api/request-id.js';
@@ -43,23 +43,28 @@ export function useAttempts({ error, idempotent, onSubmit, onClose }: AttemptOpt
   }
   const query = useQuery(lostOutcomeQuery(lost));
   const outcome = isMismatch && !hasArrived(query.data) ? ({ kind: 'applied' } as const) : query.data;
-  const isOpen = useNoticeOnClose(phase === 'sent' ? [] : lost);
+  const form = useNoticeOnClose(lost, error);
+  const send = (id: string) => {
+    // This attempt reports its own outcome, which may close the form before it renders again.
+    form.current.unreported = [];
+    onSubmit(id);
+  };
 
   const submit = async () => {
     if (lost.length > 0 && (isEdited || !idempotent)) {
       change({ phase: 'checking' });
       const found = outcome?.kind === 'applied' ? outcome : (await query.refetch()).data;
-      if (!isOpen.current) return;
+      if (!form.current.isOpen) return;
       if (found?.kind === 'applied' && !isEdited) return onClose();
       if (hasArrived(found)) return change({ phase: 'heldBack' });
     }
     change({ phase: 'sent', isEdited: false });
-    onSubmit(requestId);
+    send(requestId);
   };
   const sendAnyway = () => {
     const next = newAction();
     setAttempts(next);
-    onSubmit(next.requestId);
+    send(next.requestId);
   };
   const isLost = phase !== 'sent' && (lostAction(error) !== undefined || hasArrived(outcome));
   return { phase, isEdited, isLost, outcome, submit, sendAnyway, onEdit: () => change({ isEdited: true }) };
@@ -69,18 +74,20 @@ function hasArrived(outcome: LostOutcome | undefined): boolean {
   return outcome?.kind === 'applied' || outcome?.kind === 'started';
 }
 
-/** Reports the lost attempts when the form closes. @returns whether it is still open */
-function useNoticeOnClose(lost: readonly SentAction[]): RefObject<boolean> {
+/** Reports the lost attempts when the form closes, if the latest attempt has failed too. */
+function useNoticeOnClose(lost: readonly SentAction[], error: Error | null) {
   const title = useDialogTitle();
-  const latest = useRef({ lost, title });
-  latest.current = { lost, title };
-  const isOpen = useRef(true);
+  const form = useRef({ isOpen: true, unreported: lost, title });
   useEffect(() => {
-    isOpen.current = true;
+    if (error !== null) Object.assign(form.current, { unreported: lost, title });
+  }, [lost, error, title]);
+  useEffect(() => {
+    const { current } = form;
+    current.isOpen = true;
     return () => {
-      isOpen.current = false;
-      if (latest.current.lost.length > 0) showLostToast(latest.current.lost, latest.current.title);
+      current.isOpen = false;
+      if (current.unreported.length > 0) showLostToast(current.unreported, current.title);
     };
   }, []);
-  return isOpen;
+  return form;
 }
