@@ -105,6 +105,7 @@ export type { JobMeta, MetaOptions, OptionLevel, OptionLevels, PresetOption, Run
 export type {
   ActionOrigin,
   ActionOutcome,
+  BlockReason,
   EraseOutcome,
   JobEnding,
   JobFilter,

@@ -6,6 +6,7 @@ import { markOf } from '../rows/marks.js';
 import type { ActionValues, AffectedRow, Queries, Statements } from '../statements.js';
 
 type DebouncedRow = Statements['deadDebounced']['row'];
+type HolderReader = typeof unexpiredHolders;
 
 /** Retries dead jobs in a transaction. A debounced one takes its key again, unless another job with it blocks that. */
 export async function redrive(
@@ -22,7 +23,7 @@ export async function redrive(
   const blocked = new Set<number>();
   for (const run of independentRuns(numbers, byNumber, rules)) {
     const jobs = run.flatMap((number) => byNumber.get(number) ?? []);
-    for (const number of await blockedByKey(queries, jobs, rules, exemptions)) blocked.add(number);
+    for (const number of await blockedByKey(queries, jobs, rules, exemptions, unexpiredHolders)) blocked.add(number);
     const wanted = run.filter((number) => !blocked.has(number));
     const retried = wanted.length === 0 ? [] : await queries.run('redrive', [wanted, ...rest, rules.continuingQueues]);
     const retaking = retried.map(({ number }) => number).filter((number) => byNumber.has(number));
@@ -30,6 +31,27 @@ export async function redrive(
     rows.push(...retried);
   }
   return { rows, blocked };
+}
+
+/** The debounced jobs that `redrive` would skip. It changes and locks nothing. */
+export async function blockedDebounced(
+  queries: Queries,
+  numbers: readonly number[],
+  rules: LimitRules,
+  exemptions: DebounceExemptions,
+): Promise<Set<number>> {
+  const debounced = await queries.run('deadDebounced', [numbers]);
+  const holders: HolderReader = async (_, keys) =>
+    (await queries.run('keyHolders', [keys])).filter(({ is_expired }) => !is_expired);
+  const blocked = await blockedByKey(queries, debounced, rules, exemptions, holders);
+  const byNumber = new Map(debounced.map((job) => [job.number, job]));
+  const takenByGroups = new Set<string>();
+  for (const job of numbers.flatMap((number) => byNumber.get(number) ?? [])) {
+    const name = keyName(job.queue_id, job.key);
+    if (holdsGroup(job, rules)) takenByGroups.add(name);
+    else if (takenByGroups.has(name)) blocked.add(job.number);
+  }
+  return blocked;
 }
 
 /** Splits the jobs where one could be blocked by the retry of an earlier one that holds its group. */
@@ -65,12 +87,13 @@ async function blockedByKey(
   debounced: readonly DebouncedRow[],
   rules: LimitRules,
   { isSingleJob, includeSuperseded = false }: DebounceExemptions,
+  holdersOf: HolderReader,
 ): Promise<Set<number>> {
   const blocked = new Set<number>();
   const unordered = debounced.filter((job) => !holdsGroup(job, rules));
   for (const queueId of new Set(unordered.map(({ queue_id }) => queue_id))) {
     const jobs = unordered.filter(({ queue_id }) => queue_id === queueId);
-    const held = new Set((await unexpiredHolders(queries, jobs)).map(({ key }) => key));
+    const held = new Set((await holdersOf(queries, jobs)).map(({ key }) => key));
     const oldest = Math.min(...jobs.map(({ number }) => number));
     const keys = jobs.map(({ key }) => key);
     const found = await queries.run('newestDebounced', [queueId, oldest, keys, includeSuperseded]);

@@ -1,4 +1,5 @@
 import {
+  type BlockReason,
   InvalidArgumentError,
   JOB_STATES,
   type JobFilter,
@@ -8,14 +9,16 @@ import {
   type PlanRequest,
   type SelectionPlan,
 } from '@holdfast/contract';
-import { deadJobsHold, isAllDead, isSearch, largestCounts } from '@holdfast/contract/internal';
+import { type DebounceExemptions, deadJobsHold, isAllDead, isSearch, largestCounts } from '@holdfast/contract/internal';
 import { locate } from '../leases/settlement.js';
 import type { RulesCache } from '../limits/rules-cache.js';
 import type { JobBrowser } from '../queries/job-browser.js';
 import type { QueueRegistry } from '../queue-registry.js';
 import { type JobIds, NO_MATCH } from '../rows/job-ids.js';
-import type { Queries } from '../statements.js';
+import { hasFailed } from '../rows/suspension.js';
+import type { LocatedRow, Queries } from '../statements.js';
 import { decodeAsOf, encodeAsOf } from './as-of.js';
+import { blockedDebounced } from './redrive.js';
 
 const SAMPLES_MAX = 5;
 /** A slice that has searched this long returns its cursor, even if it has found no jobs. */
@@ -50,7 +53,7 @@ export class SelectionPlanner {
 
   async plan(planned: PlanRequest, scanMax = Number.POSITIVE_INFINITY): Promise<SelectionPlan> {
     const { database, queues } = this.#parts;
-    if ('ids' in planned) return this.#planIds([...new Set(planned.ids)]);
+    if ('ids' in planned) return this.#planIds([...new Set(planned.ids)], planned.redrive);
     const filter = planned.all;
     // The database can count an error group without returning its jobs.
     const { errorFingerprint, ...others } = filter;
@@ -111,7 +114,7 @@ export class SelectionPlanner {
     return { numbers, snapshot, ...(next === undefined ? {} : { next: jobIds.id(next) }) };
   }
 
-  async #planIds(ids: readonly JobId[]): Promise<SelectionPlan> {
+  async #planIds(ids: readonly JobId[], redrive: DebounceExemptions | undefined): Promise<SelectionPlan> {
     const { database, jobIds } = this.#parts;
     const snapshot = await this.snapshot();
     const numbers = ids.map((id) => jobIds.number(id));
@@ -125,8 +128,22 @@ export class SelectionPlanner {
       return { state: job.state, queue: job.queue, count: 1 };
     });
     const samples = numbers.filter((number) => number !== NO_MATCH && located.has(number)).slice(0, SAMPLES_MAX);
-    const stale = await this.#staleAmong(numbers.filter((number) => located.get(number)?.state === 'dead'));
-    return { ...this.#toPlan(snapshot, counts, samples, true), ...stale };
+    const dead = numbers.flatMap((number) => located.get(number) ?? []).filter(({ state }) => state === 'dead');
+    const stale = await this.#staleAmong(dead.map(({ number }) => number));
+    const blocked = redrive && (await this.#blockedAmong(dead, redrive));
+    return { ...this.#toPlan(snapshot, counts, samples, true), ...stale, ...blocked };
+  }
+
+  async #blockedAmong(dead: readonly LocatedRow[], exemptions: DebounceExemptions) {
+    const { database, jobIds, rules } = this.#parts;
+    const blocked: Record<JobId, BlockReason> = {};
+    for (const { number } of dead.filter(hasFailed)) blocked[jobIds.id(number)] = 'neverStarted';
+    const started = dead.filter((job) => !hasFailed(job)).map(({ number }) => number);
+    if (started.length > 0) {
+      for (const number of await blockedDebounced(database, started, await rules.current(), exemptions))
+        blocked[jobIds.id(number)] = 'debounced';
+    }
+    return Object.keys(blocked).length > 0 ? { blocked } : {};
   }
 
   async #staleAmong(dead: readonly number[]): Promise<Pick<SelectionPlan, 'superseded' | 'expiring'>> {

@@ -74,7 +74,7 @@ export const addKeyChecks: Statement<'addKeyChecks'> = {
 };
 
 export const deadDebounced: Statement<'deadDebounced'> = {
-  scope: 'transaction',
+  scope: 'autocommit',
   run: (db, [numbers]) =>
     db.rows(sql`
       select j.number, j.queue_id, j.dedupe_key as \`key\`, e.group_key, e.group_position, q.name as queue
@@ -84,7 +84,7 @@ export const deadDebounced: Statement<'deadDebounced'> = {
 };
 
 export const newestDebounced: Statement<'newestDebounced'> = {
-  scope: 'transaction',
+  scope: 'autocommit',
   run: (db, [queueId, after, keys, ignoresCompleted]) =>
     db.rows(sql`
       select j.dedupe_key as \`key\`, max(j.number) as number from hf.job j force index (job_of_queue)

@@ -171,7 +171,13 @@ export function checkedPlanned(planned: PlanRequest): PlanRequest {
   if (typeof planned !== 'object' || planned === null) {
     throw new InvalidArgumentError('plan', planned, '{ ids } or { all }');
   }
-  return 'ids' in planned ? { ids: checkedIds(planned.ids) } : { all: checkedFilter(planned.all, 'plan.all') };
+  if (!('ids' in planned)) return { all: checkedFilter(planned.all, 'plan.all') };
+  const { ids, redrive } = planned;
+  const exemptions = {
+    isSingleJob: redrive?.isSingleJob === true,
+    includeSuperseded: redrive?.includeSuperseded === true,
+  };
+  return { ids: checkedIds(ids), ...(redrive && { redrive: exemptions }) };
 }
 
 export function checkedDeadGroupFilter(filter: DeadGroupFilter): DeadGroupFilter {

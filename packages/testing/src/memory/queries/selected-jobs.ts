@@ -1,4 +1,5 @@
 import {
+  type BlockReason,
   InvalidArgumentError,
   type JobFilter,
   type JobState,
@@ -8,6 +9,7 @@ import {
   type SelectionPlan,
 } from '@holdfast/contract';
 import { type DebounceExemptions, debounceExemptionsOf, isAllDead, largestCounts } from '@holdfast/contract/internal';
+import { isBlockedByKey } from '../jobs/blocked-by-key.js';
 import { supersedes } from '../jobs/dedupe-keys.js';
 import type { JobTable } from '../jobs/job-table.js';
 import type { MemoryJob } from '../jobs/memory-job.js';
@@ -59,7 +61,24 @@ export function planOf(table: JobTable, planned: PlanRequest, scanMax = Number.P
     queues: largestCounts(queues, 'queue'),
     samples: known.slice(0, SAMPLES_MAX).map(({ id }) => id),
     ...('ids' in planned ? staleAmong(table, known) : mayBeStale(table, planned.all) && { mayBeStale: true }),
+    ...('ids' in planned && planned.redrive && blockedAmong(table, known, planned.redrive)),
   };
+}
+
+function blockedAmong(
+  table: JobTable,
+  jobs: readonly MemoryJob[],
+  exemptions: DebounceExemptions,
+): Pick<SelectionPlan, 'blocked'> {
+  const blocked: Record<string, BlockReason> = {};
+  const retaken = new Set<string>();
+  for (const job of jobs.filter(({ state }) => state === 'dead')) {
+    const key = job.isDebounced && JSON.stringify([job.shape.queue, job.dedupe?.key]);
+    if (job.failure !== undefined) blocked[job.id] = 'neverStarted';
+    else if (key && table.settings.isHoldingGroup(job)) retaken.add(key);
+    else if (key && (retaken.has(key) || isBlockedByKey(table, job, exemptions))) blocked[job.id] = 'debounced';
+  }
+  return Object.keys(blocked).length > 0 ? { blocked } : {};
 }
 
 function staleAmong(table: JobTable, jobs: readonly MemoryJob[]): Pick<SelectionPlan, 'superseded' | 'expiring'> {

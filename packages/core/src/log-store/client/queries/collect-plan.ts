@@ -42,6 +42,7 @@ export async function collectPlan(
     samples,
     ...(part.superseded && { superseded: part.superseded }),
     ...(part.expiring && { expiring: part.expiring }),
+    ...(part.blocked && { blocked: part.blocked }),
     ...(part.mayBeStale && { mayBeStale: true }),
   };
 }

@@ -1,5 +1,7 @@
+import type { BlockReason } from '@holdfast/contract';
 import type { DebounceExemptions } from '@holdfast/contract/internal';
 import { NO_GROUP } from '../../state/groups/group-table.js';
+import { STATE } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 
 /**
@@ -26,4 +28,18 @@ export function blockedByKeyTest(
     if (table.keys.holders(queue.name, key).some((holder) => !table.isOver(holder, nowMs))) return true;
     return !(isSingleJob && table.columns.marks.has(slot)) && isSuperseded(slot);
   };
+}
+
+/** The slots for `SelectionPlan.blocked`. */
+export function blockedAmong(
+  table: JobTable,
+  slots: readonly number[],
+  nowMs: number,
+  exemptions: DebounceExemptions,
+): [slot: number, reason: BlockReason][] {
+  const isBlocked = blockedByKeyTest(table, nowMs, exemptions);
+  return slots.flatMap((slot): [number, BlockReason][] => {
+    if (table.hasFailed(slot)) return [[slot, 'neverStarted']];
+    return table.columns.state[slot] === STATE.dead && isBlocked(slot) ? [[slot, 'debounced']] : [];
+  });
 }

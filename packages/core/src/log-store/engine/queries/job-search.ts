@@ -12,7 +12,7 @@ import {
   type PlannedBatch,
   type Total,
 } from '@holdfast/contract';
-import { isAllDead, isSearch, JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
+import { type DebounceExemptions, isAllDead, isSearch, JOB_NAMES, listsPayload } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { formatId, parseId } from '../../identity.js';
 import type { SegmentedLog } from '../../log/segmented-log.js';
@@ -29,6 +29,7 @@ import {
 import { STATES, stateName } from '../../state/jobs/job-state.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { EnginePlan, PlanPart } from '../engine-calls.js';
+import { blockedAmong } from './blocked-by-key.js';
 import { JobMatcher } from './job-matcher.js';
 import type { JobReader } from './job-reader.js';
 import { mayBeStale, staleAmong } from './stale-jobs.js';
@@ -118,7 +119,7 @@ export class JobSearch {
   plan({ planned, asOf: text, cursor, jobsMax }: EnginePlan): PlanPart {
     const { table } = this.#parts;
     const asOf = text === undefined ? this.#startPlan() : this.asOf(text);
-    if ('ids' in planned) return this.#planIds(planned.ids, asOf);
+    if ('ids' in planned) return this.#planIds(planned.ids, planned.redrive, asOf);
     const wanted = this.#matcher.scanFilter(planned.all, { asOf });
     if (text === undefined && !isSearch(planned.all)) {
       const samples = this.#ids(scanJobs(table, wanted, table.nextId, PLAN_SAMPLES));
@@ -221,8 +222,8 @@ export class JobSearch {
     return { value: found, relation: isAll ? 'exact' : 'atLeast' };
   }
 
-  #planIds(texts: readonly JobId[], asOf: AsOf): PlanPart {
-    const { table, storeTag } = this.#parts;
+  #planIds(texts: readonly JobId[], redrive: DebounceExemptions | undefined, asOf: AsOf): PlanPart {
+    const { table, storeTag, clock } = this.#parts;
     const slots: number[] = [];
     let missing = 0;
     for (const text of new Set(texts)) {
@@ -232,6 +233,9 @@ export class JobSearch {
     }
     const { states, queues } = this.#tally(slots);
     const { superseded, expiring } = staleAmong(table, slots);
+    const blocked = (redrive ? blockedAmong(table, slots, clock.now(), redrive) : []).map(
+      ([slot, reason]) => [formatId(storeTag, table.columns.id[slot]!), reason] as const,
+    );
     return {
       asOf: asOfText(asOf),
       states: missing === 0 ? states : { ...states, missing },
@@ -239,6 +243,7 @@ export class JobSearch {
       samples: this.#ids({ slots: slots.slice(0, PLAN_SAMPLES) }),
       ...(superseded.length > 0 && { superseded: this.#ids({ slots: superseded }) }),
       ...(expiring.length > 0 && { expiring: this.#ids({ slots: expiring }) }),
+      ...(blocked.length > 0 && { blocked: Object.fromEntries(blocked) }),
       scanned: slots.length,
     };
   }

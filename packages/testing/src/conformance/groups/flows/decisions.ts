@@ -157,6 +157,7 @@ export const failedJobRules = flowTests({
   async 'is skipped by redrive, and by decisions to end it'(flows, fixture) {
     const id = await flows.failed({ noticeTag: 'a' });
     await fixture.dead();
+    expect((await fixture.store.plan({ ids: [id], redrive: {} })).blocked).toEqual({ [id]: 'neverStarted' });
     expect(await fixture.store.redrive({ ids: [id] }, BY)).toEqual({ matched: 1, done: 0, skipped: { dead: 1 } });
     expect(await fixture.store.redrive({ all: { state: 'dead' } }, BY)).toMatchObject({
       done: 1,

@@ -109,4 +109,17 @@ export const debouncedRetryRules: TestGroup = {
     await fixture.ack(retry);
     expect(await fixture.store.redrive({ ids }, BY)).toMatchObject({ done: 0 });
   },
+
+  async 'is listed as blocked in a plan, while a retry would skip it'(fixture) {
+    const ids = [await fixture.dead(DEBOUNCED), await fixture.dead(DEBOUNCED), await fixture.dead()] as const;
+    const blocked = async (redrive = {}) => (await fixture.store.plan({ ids, redrive })).blocked;
+    expect(await fixture.store.plan({ ids })).not.toHaveProperty('blocked');
+    expect(await blocked()).toEqual({ [ids[0]]: 'debounced' });
+    const newer = await fixture.leased(DEBOUNCED);
+    const both = { [ids[0]]: 'debounced', [ids[1]]: 'debounced' };
+    expect(await blocked({ includeSuperseded: true })).toEqual(both);
+    await fixture.ack(newer);
+    expect(await blocked()).toEqual(both);
+    expect(await blocked({ includeSuperseded: true })).toEqual({ [ids[0]]: 'debounced' });
+  },
 };
