@@ -130,6 +130,18 @@ test('lists show their total, actions show how many jobs qualify, and an empty s
   await expect(page.getByRole('dialog')).toContainText('3 will be skipped: 3 running');
   await page.keyboard.press('Escape');
 
+  await page
+    .getByRole('checkbox', { name: /^Select job/ })
+    .first()
+    .uncheck();
+  await expect(page.getByText('All 57 matching jobs except 1 are selected')).toBeVisible();
+  await actions.last().click();
+  await expect(page.getByRole('dialog')).toContainText('53 can be deleted');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Export' }).click();
+  const href = await page.getByRole('link', { name: /^JSON Lines/ }).getAttribute('href');
+  expect((await (await page.request.get(href!)).text()).trim().split('\n')).toHaveLength(56);
+
   await page.goto(`${app.url}jobs?q=payload.vip%3Atrue`);
   await expect(page.getByText('2 jobs found, 57 checked')).toBeVisible();
   const rejected = await page.request.post(`${app.url}api/v1/bulk/plans`, {

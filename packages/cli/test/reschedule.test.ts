@@ -36,10 +36,12 @@ it('does not set its feature bit until a job is rescheduled', async () => {
   const { directory, ids } = await sampleLog();
   for (const time of [[], ['--at', 'soon'], ['--at', '2020-01-01'], ['--delay', '9999d'], [...AT, '--delay', '1h']])
     expect((await holdfast(['reschedule', directory, ids[0], ...time])).code).toBe(2);
-  expect((await holdfast(['reschedule', directory, '--all', '--dry-run', ...AT])).out).toContain('up to 3 jobs');
+  expect((await holdfast(['reschedule', directory, '--all', '--dry-run', ...AT])).out).toContain(
+    'Would reschedule 2 jobs',
+  );
   const { code, out } = await holdfast(['reschedule', directory, ids[2], '--delay', '1h', '--json']);
   expect([code > 0, JSON.parse(out).reasons]).toEqual([true, { [ids[2]]: 'expiry' }]);
-  expect(await featuresOf(directory)).toBe(ENTRIES | ERROR_DETAILS);
+  expect(await featuresOf(directory)).toBe(ERROR_DETAILS);
 });
 
 it('keeps the time and its feature bit through repairs and moves', async (context) => {

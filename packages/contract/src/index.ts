@@ -202,7 +202,7 @@ export type {
   QueueThresholds,
   SchedulesAttention,
 } from './rest/attention.js';
-export type { BulkAction, BulkOperation, BulkTarget } from './rest/bulk.js';
+export type { BulkAction, BulkOperation, BulkTarget, SkipCounts, SkipReason } from './rest/bulk.js';
 export type { CancelledRun, HandlerAfterCancel } from './rest/cancelled-run.js';
 export type { EnqueueBody, EnqueueQueuesResponse, EnqueueResponse, EnqueueTarget } from './rest/enqueue.js';
 export type { FacetsQuery, FacetsResponse } from './rest/facets.js';

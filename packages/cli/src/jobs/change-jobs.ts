@@ -1,7 +1,13 @@
-import { type BulkTarget, JOB_STATES, type JobFilter, type JobStore, type RedriveOptions } from '@holdfast/contract';
+import {
+  type BulkTarget,
+  JOB_STATES,
+  type JobFilter,
+  type JobStore,
+  type RedriveOptions,
+  type SkipReason,
+} from '@holdfast/contract';
 import { checkedMs, STORE_LIMITS, storeTime } from '@holdfast/contract/internal';
 import { jobIdOf } from '@holdfast/contract/internal/filter';
-import type { RescheduleOutcome } from '@holdfast/core';
 import { jobDetails, matchingJobs, SKIP_REASONS, withFullSearch } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
 import { CommandError } from '../command-error.js';
@@ -24,61 +30,62 @@ interface ChangeCommand extends StoreCommand<'retry' | 'reschedule' | 'cancel'>,
   readonly at?: string;
 }
 
-const CHANGED = 'changed state meanwhile';
-
 const ACTIONS = {
-  retry: {
-    past: 'Retried',
-    states: 'dead',
-    missed: `${CHANGED}, died because a dependency did, or shared a debounce key with a newer or unfinished job`,
-  },
-  reschedule: { past: 'Rescheduled', states: 'scheduled or ready', missed: CHANGED },
-  cancel: { past: 'Cancelled', states: 'scheduled, ready or running', missed: CHANGED },
+  retry: { past: 'Retried', states: 'dead' },
+  reschedule: { past: 'Rescheduled', states: 'scheduled or ready' },
+  cancel: { past: 'Cancelled', states: 'scheduled, ready or running' },
 } as const;
+
+/** Each text completes "Skipped mail-7, because …". */
+const REASONS: Readonly<Record<string, string>> = {
+  ...SKIP_REASONS,
+  neverStarted: 'it died with a job that it depends on, and runs again when that job is retried',
+  debounced: 'an unfinished or newer job has the same debounce key',
+} satisfies Partial<Record<SkipReason, string>>;
+/** Further jobs with the same reason are only counted. */
+const NAMED_PER_REASON_MAX = 10;
 
 /** Changes the jobs that match when the command starts. Jobs that change state later are left alone. */
 export async function changeJobs(command: ChangeCommand, store: JobStore, context: CommandContext): Promise<ExitCode> {
-  const { past, states: stateNames, missed } = ACTIONS[command.name];
+  const { dryRun } = command;
   const selection = await selectionOf(command, store, context.now());
   const actions = actionsOn(store, context).selection;
   const plan = await actions.plan(await changeOf(command, store), selection, command);
-  const { action, eligible, halfDone, stale, eligibleStates: states } = plan;
-  const reasons: RescheduleOutcome['reasons'] = {};
-  const by = commandUser(context, command.reason);
-  const done = command.dryRun ? 0 : await actions.apply(plan, by, (batch) => Object.assign(reasons, batch.reasons));
-  const exempt = Object.entries(reasons);
+  const { action, matched, eligible, states, ineligible, halfDone, finalFailures, resettable, stale } = plan;
+  const done = dryRun ? 0 : await actions.apply(plan, commandUser(context, command.reason));
+  const exempt = plan.skipped.filter(({ reason }) => reason in REASONS);
 
   const { out } = context;
-  const matched = plan.matched.value;
-  if (command.json)
+  if (command.json) {
+    const reasons = Object.fromEntries(exempt.map(({ id, reason }) => [id, reason]));
     out.jsonLines({
-      dryRun: command.dryRun,
-      matched,
-      eligible,
-      done,
-      states: plan.states,
-      ...(action.kind === 'reschedule' && { runAtMs: action.runAtMs, reasons }),
+      ...{ dryRun, matched: matched.value, eligible, done, states },
+      ...(action.kind === 'reschedule' ? { runAtMs: action.runAtMs, reasons } : exempt.length > 0 && { reasons }),
       ...(halfDone && { halfDone }),
-      ...(plan.finalFailures && { finalFailures: plan.finalFailures }),
-      ...(plan.resettable && { resettable: plan.resettable }),
+      ...(finalFailures && { finalFailures }),
+      ...(resettable && { resettable }),
       ...(stale && !command.includeStale && { skipped: stale }),
     });
-  else {
+  } else {
+    const { past, states: stateNames } = ACTIONS[command.name];
+    const [verb, skip] = dryRun ? [`Would ${command.name}`, 'Would skip'] : [past, 'Skipped'];
     const time = action.kind === 'reschedule' ? ` to ${timeText(action.runAtMs)}` : '';
-    const verb = command.dryRun ? `Would ${command.name}${time && ' up to'}` : past;
-    out.line(`${verb} ${counted(command.dryRun ? eligible : done, 'job')}${time}.`);
-    for (const [id, reason] of exempt) out.line(`Skipped ${id}, because ${SKIP_REASONS[reason]}.`);
+    out.line(`${verb} ${counted(dryRun ? eligible : done, 'job')}${time}.`);
+    for (const [reason, jobs] of Map.groupBy(exempt, (job) => job.reason)) {
+      for (const { id } of jobs.slice(0, NAMED_PER_REASON_MAX)) out.line(`${skip} ${id}, because ${REASONS[reason]}.`);
+      const more = jobs.length - NAMED_PER_REASON_MAX;
+      if (more > 0) out.line(`${skip} ${counted(more, 'more job')} for the same reason.`);
+    }
     if (halfDone) out.line(`${countText(halfDone.value)} of them had done some steps, which are not undone.`);
     if (stale) printStaleJobs(stale, command, context);
-    const others = JOB_STATES.filter((state) => plan.states[state] && !states.includes(state));
-    const skipped = others.map((state) => `${countText(plan.states[state] ?? 0)} ${stateText(state)}`).join(', ');
-    if (skipped !== '') out.line(`Skipped ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
-    const unexplained = eligible - done - exempt.length;
-    if (!command.dryRun && unexplained > 0) out.line(`${counted(unexplained, 'job')} ${missed}.`);
-    if (plan.finalFailures) printFinalFailures(plan.finalFailures, context);
-    if (plan.resettable) printResettable(plan.resettable, command, context);
+    const others = JOB_STATES.filter((state) => ineligible[state]);
+    const skipped = others.map((state) => `${countText(states[state] ?? 0)} ${stateText(state)}`).join(', ');
+    if (skipped !== '') out.line(`${skip} ${skipped}: ${command.name} applies to ${stateNames} jobs.`);
+    if (!dryRun && done < eligible) out.line(`${counted(eligible - done, 'job')} changed state meanwhile.`);
+    if (finalFailures) printFinalFailures(finalFailures, context);
+    if (resettable) printResettable(resettable, command, context);
   }
-  return 'ids' in selection && eligible === exempt.length ? EXIT.rejected : EXIT.ok;
+  return 'ids' in selection && eligible === 0 ? EXIT.rejected : EXIT.ok;
 }
 
 async function changeOf(command: ChangeCommand, store: JobStore): Promise<'redrive' | 'cancel' | { runAtMs: number }> {

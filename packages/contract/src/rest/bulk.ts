@@ -1,5 +1,5 @@
 import type { JobId, JobState, Total } from '../job.js';
-import type { JobFilter, StaleReason } from '../job-selection.js';
+import type { BlockReason, JobFilter, StaleReason } from '../job-selection.js';
 import type { AdminRole } from './shared.js';
 import type { RedriveOptions } from './steps.js';
 
@@ -13,8 +13,29 @@ export type BulkAction =
 /** An action and its jobs: 1 to 1,000 ids, or a filter. For `drain`, the filter must contain only a queue. */
 export interface BulkTarget {
   readonly act: BulkAction;
-  readonly selection: { readonly ids: readonly JobId[] } | { readonly filter: JobFilter };
+  readonly selection:
+    | { readonly ids: readonly JobId[] }
+    | {
+        readonly filter: JobFilter;
+        /** The ids of 1 to 1,000 jobs that are left alone, even if they match. */
+        readonly except?: readonly JobId[];
+      };
 }
+
+/**
+ * Why an action skips a job whose state allows it.
+ * - `sameQueue`: a job to move is already in that queue.
+ * - `step`: a job to run now or reschedule is waiting in a step.
+ * - `flow`: it is waiting for other jobs of its flow.
+ * - `dedupe`: it is waiting for an earlier job with the same dedupe key.
+ * - `expiry`: it would expire before its new time.
+ * - `neverStarted`: a job to retry died without an attempt, because a dependency did.
+ * - `debounced`: an unfinished or newer job has its debounce key.
+ */
+export type SkipReason = 'sameQueue' | 'step' | 'flow' | 'dedupe' | 'expiry' | BlockReason;
+
+/** Numbers of skipped jobs, by their state or another reason. `missing` counts unknown ids. */
+export type SkipCounts = Readonly<Partial<Record<JobState | 'missing' | SkipReason | StaleReason, number>>>;
 
 /** An action on many jobs, which the server processes in batches. */
 export interface BulkOperation extends BulkTarget {
@@ -37,10 +58,10 @@ export interface BulkOperation extends BulkTarget {
    */
   readonly diedAgain?: Total;
   /**
-   * Skipped jobs by state, and a retry's stale jobs by reason. `changed` is set at the end and counts planned jobs that
-   * ran, were modified or were deleted in the meantime.
+   * The jobs that were skipped. Only a selection of ids has counts by state. `changed` is set at the end and counts
+   * planned jobs that ran, were modified or were deleted in the meantime.
    */
-  readonly skipped: Readonly<Partial<Record<JobState | 'missing' | 'changed' | StaleReason, number>>>;
+  readonly skipped: SkipCounts & { readonly changed?: number };
   readonly ratePerSecond: number;
   readonly actor: string;
   readonly role: AdminRole;

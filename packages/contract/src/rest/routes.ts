@@ -17,7 +17,7 @@ import type { JobStep } from '../step.js';
 import type { StoreReadOnly } from '../store-capabilities.js';
 import type { StorageReport, StoreHealth, StoreMetrics } from '../store-report.js';
 import type { AttentionItem } from './attention.js';
-import type { BulkOperation, BulkTarget } from './bulk.js';
+import type { BulkOperation, BulkTarget, SkipCounts, SkipReason } from './bulk.js';
 import type { CancelledRun } from './cancelled-run.js';
 import type { AdminRole, PayloadText, ServerTime } from './shared.js';
 import type { CurrentStep, RedriveOptions, RedriveOutcome, RetryFindings, ShownStep } from './steps.js';
@@ -201,6 +201,8 @@ export interface JobResponse extends ServerTime {
     readonly finalFailure?: string;
     /** The step whose failure a retry of this dead job would replay. */
     readonly blockedAt?: string;
+    /** The job is unfinished or dead, and has done part of its work, which a cancellation or deletion does not undo. */
+    readonly isHalfDone?: true;
   };
   /** Present if the job has streamed output. Each response replaces the previous one, because a retry can change it. */
   readonly stream?: {
@@ -404,12 +406,15 @@ export interface BulkPlanResponse extends ServerTime {
   /** `queues` and `samples` cover only the eligible jobs. `matched` and `states` cover the whole selection. */
   readonly plan: Pick<SelectionPlan, 'matched' | 'states' | 'queues' | 'samples'> &
     RetryFindings & {
-      /** The number of jobs whose state allows the action, without the stale jobs that a retry skips. */
+      /** The number of jobs that the operation changes if nothing else happens. */
       readonly eligible: number;
+      /**
+       * Present if counting stopped early: only the state of this many eligible jobs was checked, so the operation may
+       * skip some of them.
+       */
+      readonly unchecked?: number;
       /** For `redrive` of several jobs: the stale ones, with or without `includeStale`. Absent if there are none. */
       readonly stale?: StaleCounts;
-      /** For `runNow` and `reschedule`: at most this many eligible jobs are skipped as suspended. Absent if none is. */
-      readonly suspendedMax?: number;
       /**
        * For `runNow`: the eligible jobs that are not retrying, and so would run early, with the first and the last of
        * their due times. Absent if there are none.
@@ -417,7 +422,8 @@ export interface BulkPlanResponse extends ServerTime {
       readonly neverFailed?: { readonly jobs: Total; readonly dueFromMs: number; readonly dueToMs: number };
       /** The jobs to cancel or delete that have done part of their steps. Absent if there are none. */
       readonly halfDone?: Total;
-      readonly ineligible: Readonly<Partial<Record<JobState | 'missing', number>>>;
+      /** The jobs that will be skipped, by their state or another reason. `stale` has the stale ones. */
+      readonly ineligible: Readonly<Partial<Record<JobState | 'missing' | SkipReason, number>>>;
       readonly asOfMs: number;
       /** The plan is rejected after this time. */
       readonly expiresAtMs: number;
@@ -461,6 +467,10 @@ export interface ActivityEntry {
     /** The total number of ids, if `ids` is truncated. */
     readonly idsCount?: number;
     readonly filter?: JobFilter;
+    /** Up to 100 of the jobs that were excluded from `filter`. */
+    readonly except?: readonly JobId[];
+    /** The total number of excluded jobs. */
+    readonly exceptCount?: number;
     /** The class and message pattern of the group that `filter.errorFingerprint` names. */
     readonly errorLabel?: string;
     readonly queue?: string;
@@ -493,7 +503,7 @@ export interface ActivityEntry {
   readonly actionId?: string;
   /** `begun`: the action is in progress, or the server stopped before recording its outcome. */
   readonly status: 'begun' | 'done' | 'failed';
-  readonly outcome?: ActionOutcome;
+  readonly outcome?: Omit<ActionOutcome, 'skipped'> & { readonly skipped: SkipCounts };
   /** The bulk operation was aborted. `outcome` covers only the jobs that it had reached. */
   readonly aborted?: true;
   /** The override that was set, or `null` if it was cleared. */

@@ -21,6 +21,8 @@ export interface ExportOptions {
   readonly redact?: (job: JobDetail) => JobDetail;
   /** Identifies the jobs that an import must skip. Without it, only suspended and failed jobs are recognized. */
   readonly dependencies?: { isDependant(job: JobDetail): Promise<boolean> };
+  /** The ids of jobs to leave out. */
+  readonly except?: readonly JobId[] | undefined;
   /** Stops the search for matching jobs. */
   readonly signal?: AbortSignal;
 }
@@ -37,9 +39,15 @@ export async function exportJobs(
   filter: JobFilter,
   options: ExportOptions,
 ): Promise<AsyncIterable<string>> {
-  checkOptions(optionsOf('exportJobs'), options, ['format', 'redact', 'dependencies', 'signal'], WARN_OF_OTHERS);
-  const jobs = jobsWithSteps(store, await oldestFirst(store, filter, options.signal));
-  return records(store, jobs, filter, options);
+  checkOptions(
+    optionsOf('exportJobs'),
+    options,
+    ['format', 'redact', 'dependencies', 'except', 'signal'],
+    WARN_OF_OTHERS,
+  );
+  const excluded = new Set(options.except);
+  const ids = (await oldestFirst(store, filter, options.signal)).filter((id) => !excluded.has(id));
+  return records(store, jobsWithSteps(store, ids), filter, options);
 }
 
 /**

@@ -110,6 +110,6 @@ it('reports a sleeping job to operators too', async () => {
   const { id } = await actions.bulk.start(plan, by, { undoWindowMs: 0 });
   await expect
     .poll(() => f.advance(100).then(() => bulkOperations.get(id)))
-    .toMatchObject({ status: 'done', planned: 2, done: 1 });
+    .toMatchObject({ status: 'done', planned: 1, done: 1, skipped: { step: 1 } });
   expect((await f.store.job(sleeping)).acts).toEqual([]);
 });

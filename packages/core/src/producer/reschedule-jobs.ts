@@ -113,7 +113,11 @@ interface SkippedJob extends Pick<JobDetail, 'id' | 'state'> {
   readonly reason: SkipReason;
 }
 
-async function jobsToSkip(store: JobStore<unknown>, ids: readonly JobId[], runAtMs: number): Promise<SkippedJob[]> {
+export async function jobsToSkip(
+  store: JobStore<unknown>,
+  ids: readonly JobId[],
+  runAtMs: number,
+): Promise<SkippedJob[]> {
   const waiting = [];
   for await (const job of jobDetails(store, ids)) {
     const { id, state } = job;
@@ -126,8 +130,13 @@ async function jobsToSkip(store: JobStore<unknown>, ids: readonly JobId[], runAt
   return waiting.flatMap(({ id, state, reason }) => (reason === undefined ? [] : { id, state, reason }));
 }
 
+/** What a suspended job waits for. */
+export function suspensionOf({ dedupeKey }: JobDetail): 'flow' | 'dedupe' {
+  return dedupeKey === undefined ? 'flow' : 'dedupe';
+}
+
 function reasonOf(job: JobDetail, runAtMs: number): SkipReason | undefined {
-  if (job.suspended) return job.dedupeKey === undefined ? 'flow' : 'dedupe';
+  if (job.suspended) return suspensionOf(job);
   if (isPostponed(job)) return 'flow';
   return job.expiresAtMs !== undefined && job.expiresAtMs <= runAtMs ? 'expiry' : undefined;
 }

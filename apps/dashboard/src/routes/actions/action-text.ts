@@ -168,8 +168,6 @@ export const actionText = {
   pauseTitle: (queue: string) => `Pause ${queue}`,
   pauseDescription: 'Workers stop claiming jobs from this queue. Running jobs continue.',
   pauseGroupDescription: 'No job of this group starts. Running jobs and other groups continue.',
-  /** Completes "3 …", for dead jobs that a retry skips. */
-  neverRan: 'that never ran (retry their flow instead)',
   pauseFor: 'Duration',
   pauseDurations: [
     ['', 'Until resumed'],

@@ -32,10 +32,6 @@ export const staleText = {
     reasonsIn(counts).map(
       ({ reason, count }) => `${formatCount(count)} ${staleLabels[reason]}: ${explanations[reason](count === 1)}.`,
     ),
-  summary: (counts: StaleCounts) =>
-    reasonsIn(counts)
-      .map(({ reason, count }) => `${formatCount(count)} ${staleLabels[reason]}`)
-      .join(', '),
   include: (count: number) => `Retry ${count === 1 ? 'this job' : 'these jobs'} too`,
   retry: (count: number) => `Retry the stale ${count === 1 ? 'job' : 'jobs'}…`,
 } as const;

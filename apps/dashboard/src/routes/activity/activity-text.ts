@@ -1,9 +1,10 @@
 import type { ActivityEntry, GroupLimits, RedriveOptions } from '@holdfast/contract';
 import { formatLimits } from '../../format/limit-text.js';
+
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatAge, formatDateTime } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { staleText } from '../actions/stale-text.js';
+import { skipReasons } from '../bulk/bulk-text.js';
 
 type ActionParameters = Pick<ActivityEntry['target'], 'toQueue' | 'runAtMs' | 'priority'> & RedriveOptions;
 
@@ -103,9 +104,9 @@ export const activityText = {
     if (aborted) return `aborted${after || ' before any change'}`;
     if (outcome === undefined) return 'done';
     const skipped = outcome.matched - outcome.done;
-    const stale = staleText.summary(outcome.skipped);
+    const reasons = skipReasons(outcome.skipped);
     const done = `${formatCount(outcome.done)} done${spawned ? ` with ${formatNoun(spawned, 'spawned job')}` : ''}`;
-    return skipped === 0 ? done : `${done}, ${formatCount(skipped)} skipped${stale && ` (${stale})`}`;
+    return skipped === 0 ? done : `${done}, ${formatCount(skipped)} skipped${reasons && ` (${reasons})`}`;
   },
   ago: 'ago',
   previous: 'Newer',

@@ -155,7 +155,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
   const words = [
     ...(ids === undefined ? [] : [activityText.ids(idsCount ?? ids.length)]),
     ...(queue === undefined ? [] : [activityText.queue(visibleText(queue))]),
-    ...(filter === undefined ? [] : [filterSummary(filter, errorLabel)]),
+    ...(filter === undefined ? [] : [filterSummary(filter, errorLabel, target.exceptCount)]),
     ...(operation === undefined ? [] : [activityText.operation(visibleText(operation))]),
   ];
   return <span>{words.join(' · ')}</span>;

@@ -95,7 +95,7 @@ function OperationRow({ operation }: { readonly operation: BulkOperation }) {
 function Target({ operation }: { readonly operation: Pick<BulkOperation, 'selection' | 'errorLabel'> }) {
   const { selection, errorLabel } = operation;
   if ('ids' in selection) return <span className={styles.words}>{activityText.ids(selection.ids.length)}</span>;
-  return <span className={styles.words}>{filterSummary(selection.filter, errorLabel)}</span>;
+  return <span className={styles.words}>{filterSummary(selection.filter, errorLabel, selection.except?.length)}</span>;
 }
 
 function Controls({ operation }: { readonly operation: BulkOperation }) {

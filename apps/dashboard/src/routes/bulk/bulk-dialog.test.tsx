@@ -91,16 +91,18 @@ it('disables the confirm button if no job is eligible', async () => {
   expect(bodiesOf(requests, 'bulk/operations')).toEqual([]);
 });
 
-it('warns that "run now" skips jobs that wait for other jobs', async () => {
-  await openDialog({ kind: 'runNow' }, plan({ suspendedMax: 2 }));
-  await screen.findByRole('button', { name: 'Run up to 37 jobs now' });
-  expect(screen.getByText('Up to 37 can run now')).toBeDefined();
-  expect(screen.getByText('Those blocked by other jobs (at most 2) will be skipped.')).toBeDefined();
+it('gives the reason for each job that "run now" skips', async () => {
+  await openDialog({ kind: 'runNow' }, plan({ ineligible: { flow: 2, step: 1 } }));
+  await screen.findByRole('button', { name: 'Run 37 jobs now' });
+  expect(screen.getByText('37 can run now')).toBeDefined();
+  expect(screen.getByText('3 will be skipped: 2 waiting for other jobs of a flow, 1 waiting in a step')).toBeDefined();
 });
 
-it('does not promise that "run now" runs every job, because the plan does not count those in a step', async () => {
-  await openDialog({ kind: 'runNow' }, plan());
-  expect(await screen.findByText('Up to 37 can run now')).toBeDefined();
+it('says "up to" if counting stopped early', async () => {
+  await openDialog({ kind: 'runNow' }, plan({ unchecked: 30 }));
+  await screen.findByRole('button', { name: 'Run up to 37 jobs now' });
+  expect(screen.getByText('Up to 37 can run now')).toBeDefined();
+  expect(screen.getByText(/^Counting stopped early/)).toBeDefined();
 });
 
 it('shows a viewer the plan and why they cannot confirm it', async () => {

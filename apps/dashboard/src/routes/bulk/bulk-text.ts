@@ -1,9 +1,16 @@
-import type { BulkOperation, BulkPlanResponse, JobFilter, Total } from '@holdfast/contract';
+import {
+  type BulkOperation,
+  type BulkPlanResponse,
+  JOB_STATES,
+  type JobFilter,
+  LIFECYCLE,
+  type SkipReason,
+  type Total,
+} from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
-import { stateLabel } from '../../format/state-label.js';
 import { formatAge, formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
 import { visibleText } from '../../format/untrusted-text.js';
-import { actionLabels, actionText } from '../actions/action-text.js';
+import { actionLabels } from '../actions/action-text.js';
 import { staleLabels } from '../actions/stale-text.js';
 import { jobsText } from '../jobs/jobs-text.js';
 import { stateChoiceOf } from '../jobs/jobs-view.js';
@@ -21,6 +28,7 @@ const titles: Readonly<Record<string, string>> = {
 export const bulkText = {
   halfDone: ({ value, relation }: Total) =>
     `${relation === 'atLeast' ? 'At least ' : ''}${formatNoun(value, 'job')} ${value === 1 ? 'is' : 'are'} half done`,
+  oneHalfDone: 'This job is half done',
   halfDoneNote: 'Completed steps are not undone, and the remaining steps will never run.',
   neverFailed: ({ value, relation }: Total) =>
     `${relation === 'atLeast' ? 'At least ' : ''}${formatCount(value)} of these jobs ${value === 1 ? 'has' : 'have'} never failed`,
@@ -39,15 +47,11 @@ export const bulkText = {
   asOf: (atMs: number) => `As of ${formatClock(atMs)}. Jobs added or changed after that are not affected.`,
   matched: (plan: Plan) => `${formatTotal(plan.matched)} ${plan.matched.value === 1 ? 'job matches' : 'jobs match'}`,
   eligible: (plan: Plan, action: BulkOperation['act']) =>
-    `${action.kind === 'runNow' || action.kind === 'reschedule' ? 'Up to ' : ''}` +
-    `${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
-  ineligible: (plan: Plan) => {
-    const parts = Object.entries(plan.ineligible).filter(([, count]) => count > 0);
-    const total = parts.reduce((sum, [, count]) => sum + count, 0);
-    if (total === 0) return undefined;
-    return `${formatCount(total)} will be skipped: ${byReason(parts)}`;
-  },
-  suspended: (max: number) => `Those ${stateLabel('suspended')} (at most ${formatCount(max)}) will be skipped.`,
+    `${capitalized(boundOf(plan))}${formatCount(plan.eligible)} can ${actionLabels[action.kind].can}`,
+  ineligible: ({ ineligible }: Plan) => skipSummary('will be skipped', ineligible),
+  unchecked: (count: number) =>
+    `Counting stopped early, so ${formatNoun(count, 'job')} that may be skipped ${count === 1 ? 'is' : 'are'} included.`,
+  except: (count: number) => `except ${formatNoun(count, 'job')}`,
   queues: 'Queues',
   samples: 'Examples',
   rate: 'Jobs per second',
@@ -59,10 +63,10 @@ export const bulkText = {
   reasonRequired: 'Enter a reason for the audit trail.',
   nothing: 'This action applies to none of these jobs.',
   count: 'Continue',
-  confirm: (action: BulkOperation['act'], { eligible, suspendedMax }: Plan) => {
-    const jobs = formatNoun(eligible, 'job');
-    if (action.kind === 'drain') return `Cancel ${formatNoun(eligible, 'waiting job')}`;
-    if (action.kind === 'runNow') return `Run ${suspendedMax === undefined ? '' : 'up to '}${jobs} now`;
+  confirm: (action: BulkOperation['act'], plan: Plan) => {
+    const jobs = boundOf(plan) + formatNoun(plan.eligible, 'job');
+    if (action.kind === 'drain') return `Cancel ${formatNoun(plan.eligible, 'waiting job')}`;
+    if (action.kind === 'runNow') return `Run ${jobs} now`;
     if (action.kind === 'reschedule') return `Reschedule to ${formatDayAndMinute(action.runAtMs)}`;
     if (action.kind === 'transfer') return `Move ${jobs} to ${visibleText(action.queue)}`;
     if (action.kind === 'reprioritise') return `Set the priority of ${jobs} to ${formatCount(action.priority)}`;
@@ -103,39 +107,52 @@ export const bulkText = {
   progressUnavailable: 'Could not load its progress. Check the Activity page.',
 } as const;
 
-const skipReasonLabels: Readonly<Record<string, string>> = {
+type Skipped = BulkOperation['skipped'];
+
+/** Each follows a count. A state without a label is shown as it is. */
+const skipReasonLabels: Readonly<Partial<Record<keyof Skipped, string>>> & Record<SkipReason, string> = {
   ...staleLabels,
   missing: 'not found',
   changed: 'changed since the count',
   leased: 'running',
+  sameQueue: 'already in that queue',
+  step: 'waiting in a step',
+  flow: 'waiting for other jobs of a flow',
+  dedupe: 'waiting for an earlier job with the same key',
+  expiry: 'due to expire first',
+  neverStarted: 'never started (retry the flow instead)',
+  debounced: 'with the debounce key of an unfinished or newer job',
 };
 
-/** An operation's counts do not distinguish a waiting job from one that changed after the plan. */
-const NOT_RUN = `${stateLabel('suspended')}, waiting in a step, or changed since the count`;
-const NOT_RESCHEDULED = 'waiting in a step or for another job, due to expire first, or changed since the count';
-
-/** For the actions that skip some jobs in the state that they apply to. */
-const exceptionLabels: Readonly<Partial<Record<BulkOperation['act']['kind'], typeof skipReasonLabels>>> = {
-  redrive: { dead: actionText.neverRan },
-  runNow: { scheduled: NOT_RUN, changed: NOT_RUN },
-  reschedule: { scheduled: NOT_RESCHEDULED, ready: NOT_RESCHEDULED, changed: NOT_RESCHEDULED },
-};
-
-function byReason(parts: readonly (readonly [reason: string, count: number])[], labels = skipReasonLabels): string {
-  const counts = new Map<string, number>();
-  for (const [reason, count] of parts) {
-    const label = labels[reason] ?? reason;
-    counts.set(label, (counts.get(label) ?? 0) + count);
-  }
-  return Array.from(counts, ([label, count]) => `${formatCount(count)} ${label}`).join(', ');
+/** Empty if no job was skipped. */
+export function skipReasons(skipped: Skipped): string {
+  return Object.entries(skipped)
+    .filter(([, count]) => count > 0)
+    .map(([reason, count]) => `${formatCount(count)} ${skipReasonLabels[reason as keyof Skipped] ?? reason}`)
+    .join(', ');
 }
 
+function skipSummary(verb: string, skipped: Skipped): string | undefined {
+  const total = Object.values(skipped).reduce((sum, count) => sum + count, 0);
+  return total === 0 ? undefined : `${formatCount(total)} ${verb}: ${skipReasons(skipped)}`;
+}
+
+/** A job that is counted under a state that allows the action has entered that state after the plan. */
 function skippedText({ skipped, act }: BulkOperation): string | undefined {
-  const parts = Object.entries(skipped).filter(([, count]) => count > 0);
-  const total = parts.reduce((sum, [, count]) => sum + count, 0);
-  if (total === 0) return undefined;
-  const labels = { ...skipReasonLabels, ...exceptionLabels[act.kind] };
-  return `${formatCount(total)} skipped: ${byReason(parts, labels)}`;
+  const event = act.kind === 'drain' ? 'cancel' : act.kind;
+  const allowing = JOB_STATES.filter((state) => LIFECYCLE[state][event] !== 'refused');
+  const changed = allowing.reduce((sum, state) => sum + (skipped[state] ?? 0), skipped.changed ?? 0);
+  return skipSummary('skipped', { ...skipped, ...Object.fromEntries(allowing.map((state) => [state, 0])), changed });
+}
+
+/** The words before `eligible`, if counting stopped early. */
+function boundOf({ matched, unchecked }: Plan): string {
+  if (matched.relation === 'atLeast') return unchecked ? 'about ' : 'at least ';
+  return unchecked ? 'up to ' : '';
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function skippedNote(operation: BulkOperation): string {
@@ -144,13 +161,14 @@ function skippedNote(operation: BulkOperation): string {
 }
 
 /** Describes a filter in one line. `errorLabel`, if given, replaces the error fingerprint. */
-export function filterSummary(filter: JobFilter, errorLabel: string | undefined): string {
+export function filterSummary(filter: JobFilter, errorLabel: string | undefined, exceptCount = 0): string {
   const { errorFingerprint: _fingerprint, ...others } = filter;
   const conditions = filterConditions(errorLabel === undefined ? filter : others).map(
     ([name, value]) => `${name} ${value}`,
   );
   const parts = errorLabel === undefined ? conditions : [visibleText(errorLabel), ...conditions];
-  return parts.length === 0 ? bulkText.allJobs : parts.join(' · ');
+  const jobs = parts.length === 0 ? bulkText.allJobs : parts.join(' · ');
+  return exceptCount === 0 ? jobs : `${jobs} · ${bulkText.except(exceptCount)}`;
 }
 
 function stateWord(filter: JobFilter): string | undefined {

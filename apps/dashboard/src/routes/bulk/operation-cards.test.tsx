@@ -86,13 +86,11 @@ it('shows a card for an operation whose progress never loaded', async () => {
   expect(screen.queryByText('Operation started')).toBeNull();
 });
 
-it.each(['scheduled', 'changed'])('says that "run now" may have skipped waiting jobs, counted as %s', (reason) => {
+it.each(['scheduled', 'changed'])('separates waiting jobs from changed ones, counted as %s', (reason) => {
   mockApi(handlers);
-  const operation = { ...removal, act: { kind: 'runNow' }, status: 'done', skipped: { [reason]: 2 } } as const;
+  const operation = { ...removal, act: { kind: 'runNow' }, status: 'done', skipped: { step: 1, [reason]: 2 } } as const;
   renderInPage(<OperationTable operations={[operation]} />);
-  expect(
-    screen.getByText('2 skipped: 2 blocked by other jobs, waiting in a step, or changed since the count'),
-  ).toBeDefined();
+  expect(screen.getByText('3 skipped: 1 waiting in a step, 2 changed since the count')).toBeDefined();
 });
 
 it('keeps the card of a retry whose jobs die after it has ended', async () => {

@@ -33,6 +33,9 @@ export function Scope({ selection, hideFingerprint }: ScopeProps) {
           </li>
         ))
       )}
+      {'filter' in selection && selection.except && (
+        <li className={styles.chip}>{bulkText.except(selection.except.length)}</li>
+      )}
     </ul>
   );
 }
@@ -70,7 +73,7 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
           {bulkText.halfDoneNote}
         </Banner>
       )}
-      {plan.suspendedMax !== undefined && <p className={styles.note}>{bulkText.suspended(plan.suspendedMax)}</p>}
+      {plan.unchecked !== undefined && <p className={styles.note}>{bulkText.unchecked(plan.unchecked)}</p>}
       {plan.matched.relation === 'atLeast' && <p className={styles.note}>{bulkText.atLeast}</p>}
       <dl className={styles.properties}>
         {plan.queues.length > 0 && (

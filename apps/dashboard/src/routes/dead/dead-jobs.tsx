@@ -7,6 +7,7 @@ import { useJobSearch } from '../jobs/job-search.js';
 import { isSearch } from '../jobs/jobs-view.js';
 import { SearchProgress } from '../jobs/search-progress.js';
 import { SelectableJobs } from '../jobs/selectable-jobs.js';
+import { useJobSelection } from '../jobs/selection/selection.js';
 import { usePagination, withLoadingState } from '../pagination.js';
 import { deadText } from './dead-text.js';
 
@@ -22,6 +23,7 @@ export function DeadJobs({ scope, note, empty }: DeadJobsProps) {
   const pagination = usePagination();
   const filter = { state: 'dead' as const, ...scope };
   const filterKey = JSON.stringify(filter);
+  const selection = useJobSelection(filterKey);
   const refresh = useRefresh(isSearch(filter) ? SEARCH_REFRESH_MS : SLOW_REFRESH_MS);
   const { first, search } = useJobSearch(filter, pagination.cursor, refresh);
   return (
@@ -33,6 +35,7 @@ export function DeadJobs({ scope, note, empty }: DeadJobsProps) {
           <SelectableJobs
             response={search?.response ?? response}
             filterKey={filterKey}
+            selection={selection}
             revision={search?.response.rows.length}
             state="dead"
             matching={() => filter}

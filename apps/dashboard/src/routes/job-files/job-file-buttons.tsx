@@ -2,6 +2,7 @@ import { lazy } from 'react';
 import { useFeature } from '../../api/meta.js';
 import { PopoverButton } from '../../components/overlays/popover-button.js';
 import { chunkLoadFailed } from '../../errors/chunk-load-error.js';
+import { formatNoun } from '../../format/number.js';
 import { apiUrl, type QueryParameters } from '../../mount.js';
 import { ActionButton } from '../actions/action-button.js';
 import { useOpenDialog } from '../actions/dialog-host.js';
@@ -14,11 +15,18 @@ const FORMATS = [
   { format: 'csv', label: 'CSV', hint: 'For spreadsheets' },
 ] as const;
 
-/**
- * The Export and Import buttons. `filter` is `undefined` while it is invalid. Import appears only if enqueueing is
- * allowed.
- */
-export function JobFileButtons({ filter }: { readonly filter: QueryParameters | undefined }) {
+/** More ids would exceed the 8 KB that proxies allow for a URL. */
+const EXCEPT_MAX = 300;
+
+interface ExportProps {
+  /** `undefined` while it is invalid. */
+  readonly filter: QueryParameters | undefined;
+  /** The matching jobs that have been deselected. */
+  readonly except: readonly string[];
+}
+
+/** The Export and Import buttons. Import appears only if enqueueing is allowed. */
+export function JobFileButtons(props: ExportProps) {
   const openDialog = useOpenDialog();
   const openImport = () => openDialog((close) => <ImportDialog onClose={close} />);
   return (
@@ -29,27 +37,25 @@ export function JobFileButtons({ filter }: { readonly filter: QueryParameters | 
         </ActionButton>
       )}
       <PopoverButton label="Export" title="Export jobs">
-        {(close) =>
-          filter === undefined ? (
-            <p className={styles.note}>Correct the filter to export jobs.</p>
-          ) : (
-            <ExportLinks filter={filter} onChosen={close} />
-          )
-        }
+        {(close) => <ExportLinks {...props} onChosen={close} />}
       </PopoverButton>
     </>
   );
 }
 
 /** Links, so that the browser streams the file to disk. */
-function ExportLinks({ filter, onChosen }: { readonly filter: QueryParameters; readonly onChosen: () => void }) {
+function ExportLinks({ filter, except, onChosen }: ExportProps & { readonly onChosen: () => void }) {
+  if (filter === undefined) return <p className={styles.note}>Correct the filter to export jobs.</p>;
+  if (except.length > EXCEPT_MAX)
+    return <p className={styles.note}>To export the others, deselect at most {EXCEPT_MAX} jobs.</p>;
+  const exception = except.length === 0 ? '' : `, except ${formatNoun(except.length, 'deselected job')}`;
   return (
     <>
       {FORMATS.map(({ format, label, hint }) => (
         <a
           key={format}
           className={styles.format}
-          href={apiUrl(['export'], { ...filter, format }).href}
+          href={apiUrl(['export'], { ...filter, except: except.join(), format }).href}
           download
           onClick={onChosen}
         >
@@ -57,7 +63,7 @@ function ExportLinks({ filter, onChosen }: { readonly filter: QueryParameters; r
         </a>
       ))}
       <p className={styles.note}>
-        Exports every job that matches the filter. Jobs with redacted secrets cannot be imported.
+        Exports every job that matches the filter{exception}. Jobs with redacted secrets cannot be imported.
       </p>
     </>
   );

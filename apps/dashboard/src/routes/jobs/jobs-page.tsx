@@ -36,6 +36,7 @@ import {
 import { RetryGroups } from './retry-groups.js';
 import { SearchProgress } from './search-progress.js';
 import { SelectableJobs } from './selectable-jobs.js';
+import { type JobSelection, useJobSelection } from './selection/selection.js';
 import { SortButton } from './sort-button.js';
 import { ColumnsButton } from './table/columns-button.js';
 import { ViewsButton } from './views/views-button.js';
@@ -60,6 +61,7 @@ export default function JobsPage() {
   const filter = problem === undefined ? found.first.data?.filter : undefined;
   const { facets, known, state, count } = useFacets(view, filter);
   const isGrouped = state === 'retrying' && view.view === 'errors';
+  const selection = useJobSelection(JSON.stringify([query, view.sort, isGrouped]));
   const field = useRef<HTMLInputElement>(null);
   useShortcuts({ '/': () => field.current?.focus() });
   return (
@@ -68,7 +70,7 @@ export default function JobsPage() {
         {!isGrouped && <SortButton view={view} />}
         <ViewsButton view={view} />
         {!isGrouped && <ColumnsButton />}
-        <JobFileButtons filter={problem === undefined ? { ...query } : undefined} />
+        <JobFileButtons filter={problem === undefined ? { ...query } : undefined} except={selection.except} />
         <EnqueueButton queue={(filter ?? view).queue} />
       </PageHeader>
       <FilterBar
@@ -91,7 +93,7 @@ export default function JobsPage() {
           ) : isGrouped ? (
             <RetryGroups view={view} query={query} total={count} empty={<NoJobs view={withSort(view, undefined)} />} />
           ) : (
-            <Results view={view} query={query} count={count} {...found} />
+            <Results view={view} query={query} count={count} selection={selection} {...found} />
           )}
         </div>
       </div>
@@ -115,9 +117,10 @@ interface ResultsProps extends JobSearch {
   readonly query: JobsFilter;
   /** The number of matching jobs, if the counts of the queues give it. A search for retries does not count them. */
   readonly count: number | undefined;
+  readonly selection: JobSelection;
 }
 
-function Results({ view, query, count, first, search }: ResultsProps) {
+function Results({ view, query, count, selection, first, search }: ResultsProps) {
   const [path] = useLocation();
   const pagination = usePagination();
   const isSorted = view.sort !== undefined;
@@ -136,6 +139,7 @@ function Results({ view, query, count, first, search }: ResultsProps) {
             <SelectableJobs
               response={response}
               filterKey={filterKey}
+              selection={selection}
               revision={search?.response.scan?.scanned}
               state={filter?.state ?? query.state}
               // An action on the filter would also reach the jobs that this order leaves out.

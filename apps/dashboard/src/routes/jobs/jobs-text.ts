@@ -39,10 +39,12 @@ export const jobsText = {
   invalidFilter: 'Correct the filter to see jobs',
   selection: 'Selection',
   selected: (count: number) => `${formatNoun(count, 'job')} selected`,
-  allSelected: (total?: number) => `All ${matchingJobs(total)} are selected`,
+  allSelected: (total: number | undefined, except: number) =>
+    `All ${matchingJobs(total)}${except === 0 ? '' : ` except ${formatCount(except)}`} are selected`,
   selectAll: (total?: number) => `Select all ${matchingJobs(total)}`,
   selectFirst: 'Select jobs first.',
   tooMany: 'Select at most 1,000 individual jobs, or select all matching jobs.',
+  tooManyExcluded: 'Deselect at most 1,000 jobs, or narrow the filter.',
   eraseNeedsIds: 'Select up to 1,000 jobs with their checkboxes, so that the audit trail does not keep your search.',
   actionLabel: (action: JobActionKind, count: number) => {
     const jobs = formatNoun(count, 'job');

@@ -2,14 +2,14 @@ import type { JobFilter, JobState, JobsResponse } from '@holdfast/contract';
 import type { ReactNode } from 'react';
 import type { Pagination } from '../pagination.js';
 import { BulkBar } from './selection/bulk-bar.js';
-import { useJobSelection } from './selection/selection.js';
+import type { JobSelection } from './selection/selection.js';
 import { JobList } from './table/job-list.js';
 import type { SlowestLink } from './table/job-table.js';
 
 interface SelectableJobsProps {
   readonly response: JobsResponse;
-  /** Identifies the filter. The selection persists across pages until it changes. */
   readonly filterKey: string;
+  readonly selection: JobSelection;
   readonly state: JobState | undefined;
   /** Changes when a search finds more rows, so that they appear even while the row order is frozen. */
   readonly revision?: number | undefined;
@@ -23,8 +23,7 @@ interface SelectableJobsProps {
 
 /** A job list with checkboxes and bulk actions. */
 export function SelectableJobs(props: SelectableJobsProps) {
-  const { response, filterKey, state, matching, label, pages, empty, showState = true } = props;
-  const selection = useJobSelection(filterKey);
+  const { response, filterKey, selection, state, matching, label, pages, empty, showState = true } = props;
   return (
     <JobList
       response={response}

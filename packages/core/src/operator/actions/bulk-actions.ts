@@ -10,11 +10,10 @@ import {
 } from '@holdfast/contract';
 import { checkTransfer } from '../../queue-settings/rules/check-transfer.js';
 import type { ActingPerson } from '../audit/acting-person.js';
-import { affectedJobs } from '../bulk/affected-jobs.js';
 import type { BulkOperations } from '../bulk/bulk-operations.js';
-import { countTarget, filterOf, missingIds, PLAN_VALID_MS, type Plan, planRequest } from '../bulk/bulk-plan.js';
+import { filterOf, missingIds, PLAN_VALID_MS, type Plan, planRequest } from '../bulk/bulk-plan.js';
+import { previewTarget } from '../bulk/bulk-preview.js';
 import type { BulkRunner } from '../bulk/bulk-runner.js';
-import { countNeverFailed } from '../bulk/never-failed.js';
 import type { RequestedState } from '../bulk/operation-record.js';
 import type { JobFilters } from '../checks/job-filters.js';
 import { checkQueueName, rejectInternalTarget } from '../checks/queue-names.js';
@@ -25,6 +24,8 @@ import { withFullSearch } from '../search/full-search.js';
 const RATE_DEFAULT = 50;
 /** Jobs that a plan scans where counters cannot give the number. Beyond it, the plan reports a lower bound. */
 const PLAN_SCAN_MAX = 1_000_000;
+/** After this time, a plan stops looking for jobs that the action skips, and reports an upper bound. */
+const PLAN_MS_MAX = 3000;
 
 interface BulkOptions extends Pick<BulkOperationBody, 'ratePerSecond' | 'requestId'> {
   /** How long a deletion waits before it starts. */
@@ -68,23 +69,14 @@ export class BulkActions {
       await checkTransfer(store, planRequest(target), target.act.queue);
     }
     const nowMs = this.#clock.now();
-    const limit = { scanMax: PLAN_SCAN_MAX };
-    const counted = await countTarget(store, target, limit);
-    const affected = {
-      ...(await affectedJobs(store, target, counted, limit)),
-      ...(await countNeverFailed(store, target)),
-    };
-    const { selection, skipped, ...eligibility } = counted;
-    const { asOf, matched, states } = selection;
+    const isOutOfTime = () => this.#clock.now() - nowMs >= PLAN_MS_MAX;
+    const preview = await previewTarget(store, target, { scanMax: PLAN_SCAN_MAX, isOutOfTime });
+    const { summary, skipped: _skipped, ...counts } = preview;
     const expiresAtMs = nowMs + PLAN_VALID_MS;
-    const plan = {
-      target,
-      asOf,
-      planned: eligibility.eligible,
-      ...(skipped?.size && { plannedStale: skipped.size }),
-      expiresAtMs,
+    return {
+      plan: { target, ...counts, planned: summary.eligible, expiresAtMs },
+      summary: { ...summary, asOfMs: nowMs, expiresAtMs },
     };
-    return { plan, summary: { matched, states, ...affected, ...eligibility, asOfMs: nowMs, expiresAtMs } };
   }
 
   /** @throws OperatorError */

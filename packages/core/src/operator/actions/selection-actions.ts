@@ -1,39 +1,34 @@
 import type {
   ActionOrigin,
+  ActionOutcome,
   BulkAction,
-  BulkTarget,
   EraseOutcome,
+  JobFilter,
   JobId,
-  JobState,
   JobStore,
-  NamedJobs,
   RedriveOptions,
   RedriveOutcome,
-  SelectionPlan,
-  Total,
 } from '@holdfast/contract';
 import { eraseJobs } from '../../erasure/erase-jobs.js';
-import { NO_OUTCOME, sumOfOutcomes } from '../../flows/flow-actions.js';
+import { NO_OUTCOME } from '../../flows/flow-actions.js';
 import { matchingPages } from '../../job-files/matching-jobs.js';
-import { type RescheduleOutcome, rescheduleJobs } from '../../producer/reschedule-jobs.js';
-import { JobRetry, type RetryPreview } from '../../steps/retry/job-retry.js';
-import { staleCountsIn } from '../../steps/retry/stale-jobs.js';
+import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
+import { isOneJob, JobRetry } from '../../steps/retry/job-retry.js';
 import { type ActingPerson, actionOrigin } from '../audit/acting-person.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { countsOf, selectionTarget } from '../audit/entry-parts.js';
-import { actionTarget, countTarget, eligibleStates, planRequest } from '../bulk/bulk-plan.js';
+import { actionTarget, eligibleStates, planRequest } from '../bulk/bulk-plan.js';
+import { type Preview, type PreviewSummary, previewTarget } from '../bulk/bulk-preview.js';
+import { totalOf } from '../bulk/skipped-jobs.js';
 import { rejectInternalJobs, rejectInternalQueue, rejectInternalTarget } from '../checks/queue-names.js';
 import { REDACTED } from '../redaction/redact-json.js';
 
-type Selected = BulkTarget['selection'];
+type Selected = { readonly ids: readonly JobId[] } | { readonly filter: JobFilter };
 
 /** The jobs that matched at one moment. */
-export interface PlannedSelection extends SelectionPlan, Omit<RetryPreview, 'skipped'> {
+export interface PlannedSelection extends Omit<Preview, 'summary'>, PreviewSummary {
   readonly action: BulkAction;
   readonly selection: Selected;
-  /** The states that allow the action and have matching jobs. */
-  readonly eligibleStates: readonly JobState[];
-  readonly halfDone?: Total;
 }
 
 /** Changes many jobs while the caller waits. Unlike a bulk operation, this cannot be paused or resumed. */
@@ -79,34 +74,24 @@ export class SelectionActions {
       typeof change === 'string' ? { kind: change, includeStale, resetFailedStep } : { kind: 'reschedule', ...change };
     const target = { act: action, selection };
     await rejectInternalTarget(this.#store, target);
-    const { selection: plan, skipped: _skipped, ...counts } = await countTarget(this.#store, target);
-    const states = eligibleStates(target).filter((state) => plan.states[state]);
-    return { ...plan, ...counts, action, selection, eligibleStates: states };
+    const isSingleJob = isOneJob(planRequest(target));
+    const { summary, ...preview } = await previewTarget(this.#store, target, { isSingleJob });
+    return { ...preview, ...summary, action, selection };
   }
 
   /** Jobs that began to match after the plan are left alone. @returns the number of jobs changed */
-  async apply(
-    plan: PlannedSelection,
-    by: ActingPerson,
-    onBatch?: (outcome: RescheduleOutcome) => void,
-  ): Promise<number> {
-    if (plan.eligible === 0) return 0;
-    let sum = NO_OUTCOME;
+  async apply(plan: PlannedSelection, by: ActingPerson): Promise<number> {
+    const { eligible, plannedSkips: skipped = {} } = plan;
+    if (eligible === 0) return 0;
+    let done = 0;
     const run = async () => {
-      for await (const outcome of changeAll(this.#store, plan, actionOrigin(by))) {
-        sum = sumOfOutcomes(sum, outcome);
-        onBatch?.(outcome);
-      }
-      return sum.done;
+      for await (const outcome of changeAll(this.#store, plan, actionOrigin(by))) done += outcome.done;
+      return done;
     };
-    const details = () => {
-      const skipped = staleCountsIn(sum.skipped);
-      const matched = Object.values(skipped).reduce((total, count) => total + count, plan.eligible);
-      return { outcome: { matched, done: sum.done, skipped } };
-    };
+    const details = () => ({ outcome: { matched: eligible + totalOf(skipped), done, skipped } });
     const target = { ...selectionTarget(withoutSearchTerms(plan.selection)), ...actionTarget(plan.action) };
     const begun = await this.#activity.begin(by, plan.action.kind, target);
-    return this.#activity.execute(begun, run, details, () => (sum.done > 0 ? details() : undefined));
+    return this.#activity.execute(begun, run, details, () => (done > 0 ? details() : undefined));
   }
 }
 
@@ -125,19 +110,23 @@ function withoutSearchTerms(selection: Selected): Selected {
   };
 }
 
-async function* changeAll(
-  store: JobStore,
-  plan: PlannedSelection,
-  by: ActionOrigin,
-): AsyncGenerator<RescheduleOutcome> {
-  const { action, selection, asOf, eligibleStates: states } = plan;
+/** Leaves out the jobs that the plan counts as skipped, so that its counts hold even if their reason has ended. */
+async function* changeAll(store: JobStore, plan: PlannedSelection, by: ActionOrigin): AsyncGenerator<ActionOutcome> {
+  const { action, selection, asOf, states } = plan;
+  const target = { act: action, selection };
+  const skipped = new Set(plan.skipped.map(({ id }) => id));
   if (action.kind === 'redrive')
-    return yield* new JobRetry(store, action).runInBatches(planRequest({ act: action, selection }), by, asOf);
-  const change = (jobs: NamedJobs) =>
-    action.kind === 'reschedule' ? rescheduleJobs(store, jobs, action.runAtMs, by) : store.cancel(jobs, by);
-  if ('ids' in selection) return yield change(selection);
-  for (const state of states) {
-    for await (const rows of matchingPages(store, { ...selection.filter, state }))
-      yield change({ ids: rows.map(({ id }) => id), asOf });
+    return yield* new JobRetry(store, action).runInBatches(planRequest(target), by, asOf, skipped);
+  const change = (all: readonly JobId[], since?: { readonly asOf: string }) => {
+    const jobs = { ids: all.filter((id) => !skipped.has(id)), ...since };
+    if (jobs.ids.length === 0) return NO_OUTCOME;
+    return action.kind === 'reschedule' ? rescheduleJobs(store, jobs, action.runAtMs, by) : store.cancel(jobs, by);
+  };
+  if ('ids' in selection) return yield change(selection.ids);
+  for (const state of eligibleStates(target).filter((state) => states[state])) {
+    for await (const rows of matchingPages(store, { ...selection.filter, state })) {
+      const ids = rows.map(({ id }) => id);
+      yield change(ids, { asOf });
+    }
   }
 }

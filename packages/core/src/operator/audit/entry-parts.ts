@@ -4,8 +4,9 @@ const IDS_LISTED_MAX = 100;
 
 /** The target of an action on many jobs. A long list of ids is truncated. */
 export function selectionTarget(selection: BulkTarget['selection']): ActivityEntry['target'] {
-  if ('filter' in selection) return { filter: selection.filter };
-  return { ids: selection.ids.slice(0, IDS_LISTED_MAX), idsCount: selection.ids.length };
+  if ('ids' in selection) return { ids: selection.ids.slice(0, IDS_LISTED_MAX), idsCount: selection.ids.length };
+  const { filter, except } = selection;
+  return { filter, ...(except && { except: except.slice(0, IDS_LISTED_MAX), exceptCount: except.length }) };
 }
 
 /** The outcome of an action that enqueued this many jobs. */

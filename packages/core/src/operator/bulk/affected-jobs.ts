@@ -1,64 +1,60 @@
-/** The queues and examples that the preview of a bulk action names. A store's plan has those of all matching jobs. */
-import type { BulkTarget, JobId, JobRow, JobStore, SelectionPlan } from '@holdfast/contract';
+/** Narrows a store's plan, which counts every matching job, to the jobs that an action applies to. */
+import type { BulkTarget, JobFilter, JobRow, JobState, JobStore, SelectionPlan } from '@holdfast/contract';
 import { STORE_LIMITS } from '@holdfast/contract/internal';
-import { waitingInStep } from '../../producer/run-jobs-now.js';
+import { matchingJobs } from '../../job-files/matching-jobs.js';
 import { mapInBatches } from '../../runtime/map-in-batches.js';
-import { eligibleStates, planRequest, type TargetCounts } from './bulk-plan.js';
+import { withStates } from '../steps/step-progress.js';
+import { excludedIds, filterOf, planRequest } from './bulk-plan.js';
 
-const SAMPLES_MAX = 5;
+export type AffectedJobs = Pick<SelectionPlan, 'queues' | 'samples'>;
+type Deduction = Pick<JobRow, 'id' | 'queue'>;
 
-type AffectedJobs = Pick<SelectionPlan, 'queues' | 'samples'>;
+/** The excluded jobs that the plan has counted. Others no longer match the filter, or never did. */
+export async function excludedJobs(store: JobStore, target: BulkTarget, plan: SelectionPlan): Promise<JobRow[]> {
+  const filter = filterOf(target) ?? {};
+  // The id of a job that does not exist would be searched for as a prefix.
+  const existing = await withStates(store, [...excludedIds(target)]);
+  const rows = await mapInBatches(
+    existing.filter(({ id }) => matchesIdTerm(id, filter, plan)),
+    ({ id }) => Array.fromAsync(matchingJobs(store, { ...filter, id })),
+  );
+  return rows.flat();
+}
 
-/** Leaves out the jobs that the action would skip. */
-export async function affectedJobs(
+/** The term is either a whole id, which matches one job, or a prefix. */
+function matchesIdTerm(id: string, { id: term }: JobFilter, { matched, samples }: SelectionPlan): boolean {
+  return term === undefined || (matched.value > 1 ? id.startsWith(term) : samples.includes(id));
+}
+
+/** The queues and examples of the plan's jobs in these states. */
+export async function jobsInStates(
   store: JobStore,
   target: BulkTarget,
-  counts: TargetCounts,
-  limit: { readonly scanMax: number },
+  plan: SelectionPlan,
+  states: readonly JobState[],
+  limit: { readonly scanMax?: number },
 ): Promise<AffectedJobs> {
-  const { selection, eligible, skipped = new Set() } = counts;
-  if (eligible === 0) return { queues: [], samples: [] };
-  const parts = await inEligibleStates(store, target, counts, limit);
-  const candidates = parts.flatMap(({ samples }) => samples).filter((id) => !skipped.has(id));
-  const samples = (await withoutWaiting(store, target, candidates)).slice(0, SAMPLES_MAX);
-  // The parts were counted a moment later, so on a busy queue their sum would differ from the total.
-  if (selection.queues.length === 1) return { queues: [{ ...selection.queues[0]!, count: eligible }], samples };
-  const deductions = (await readJobs(store, [...skipped])).map(({ queue }) => ({ queue, count: -1 }));
-  return { queues: sumByQueue([...parts.flatMap(({ queues }) => queues), ...deductions]), samples };
-}
-
-async function inEligibleStates(
-  store: JobStore,
-  target: BulkTarget,
-  { selection, ineligible: { missing: _missing, ...ineligible } }: TargetCounts,
-  limit: { readonly scanMax: number },
-): Promise<AffectedJobs[]> {
-  if (!Object.values(ineligible).some(Boolean)) return [selection];
-  const states = eligibleStates(target).filter((state) => selection.states[state]);
+  const count = states.reduce((sum, state) => sum + (plan.states[state] ?? 0), 0);
+  if (count === 0) return { queues: [], samples: [] };
+  if (count === plan.matched.value - (plan.states.missing ?? 0)) return plan;
   const jobs = planRequest(target);
-  if ('all' in jobs) return mapInBatches(states, (state) => store.plan({ all: { ...jobs.all, state } }, limit));
-  const ids = (await readJobs(store, jobs.ids)).filter(({ state }) => states.includes(state)).map(({ id }) => id);
-  return ids.length === 0 ? [] : [await store.plan({ ids })];
+  if ('ids' in jobs) {
+    const ids = (await withStates(store, jobs.ids)).filter(({ state }) => states.includes(state)).map(({ id }) => id);
+    return ids.length === 0 ? { queues: [], samples: [] } : store.plan({ ids });
+  }
+  const parts = await mapInBatches(states, (state) => store.plan({ all: { ...jobs.all, state } }, limit));
+  const samples = parts.flatMap((part) => part.samples);
+  // The parts were counted a moment later, so on a busy queue their sum would differ from the total.
+  if (plan.queues.length === 1) return { queues: [{ ...plan.queues[0]!, count }], samples };
+  return { queues: sumByQueue(parts.flatMap(({ queues }) => queues)), samples };
 }
 
-/** A change of time skips the jobs that wait for another job or in a step, although they are scheduled. */
-async function withoutWaiting(store: JobStore, { act }: BulkTarget, ids: JobId[]): Promise<JobId[]> {
-  if (act.kind !== 'runNow' && act.kind !== 'reschedule') return ids;
-  const free = new Set((await readJobs(store, ids)).filter(({ suspended }) => !suspended).map(({ id }) => id));
-  for await (const id of waitingInStep(store, ids)) free.delete(id);
-  return [...free];
-}
-
-/** Keeps no payloads. */
-async function readJobs(
-  store: JobStore,
-  ids: readonly JobId[],
-): Promise<Pick<JobRow, 'id' | 'queue' | 'state' | 'suspended'>[]> {
-  const jobs = await mapInBatches(ids, async (id) => {
-    const job = await store.job(id);
-    return job ? [{ id, queue: job.queue, state: job.state, ...(job.suspended && { suspended: job.suspended }) }] : [];
-  });
-  return jobs.flat();
+export function without({ queues, samples }: AffectedJobs, jobs: readonly Deduction[]): AffectedJobs {
+  const ids = new Set(jobs.map(({ id }) => id));
+  return {
+    queues: sumByQueue([...queues, ...jobs.map(({ queue }) => ({ queue, count: -1 }))]),
+    samples: samples.filter((id) => !ids.has(id)),
+  };
 }
 
 function sumByQueue(counts: AffectedJobs['queues']): AffectedJobs['queues'] {

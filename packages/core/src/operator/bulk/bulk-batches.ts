@@ -1,11 +1,13 @@
-import type { JobFilter, JobId, JobStore } from '@holdfast/contract';
+import type { JobFilter, JobId, JobRow, JobStore, SkipReason } from '@holdfast/contract';
 import { errorKindAs, fingerprintVersion, readPages, STORE_LIMITS } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { jobDetails } from '../../job-files/matching-jobs.js';
+import { isOneJob, JobRetry } from '../../steps/retry/job-retry.js';
 import { allGroups, lastErrorOf } from '../redaction/error-groups.js';
-import { eligibleStates, eventOf, filterOf } from './bulk-plan.js';
+import { eligibleStates, eventOf, excludedIds, filterOf, planRequest } from './bulk-plan.js';
 import { withInterruptedBatch } from './changed-jobs.js';
 import { type OperationRecord, RECORD_FORMAT } from './operation-record.js';
+import { type Candidate, hasExceptions, readCandidates, skippedAmong } from './skipped-jobs.js';
 
 /** An upgraded record stays below `RECORD_FORMAT`, because each of its runners must look for `movedJobs`. */
 const UPGRADED_FORMAT = 3;
@@ -14,6 +16,13 @@ const UPGRADED_FORMAT = 3;
 export interface OperationSlice {
   readonly ids: readonly JobId[];
   readonly next: OperationRecord['at'];
+  /** The reason for each other job that the operation has passed on the way. */
+  readonly skipped: readonly SkipReason[];
+}
+
+interface Batch extends Omit<OperationSlice, 'skipped'> {
+  /** Present if the jobs were found by a filter. */
+  readonly rows?: readonly Candidate[];
 }
 
 /**
@@ -26,11 +35,53 @@ export async function batchSource(
   limit: number,
   signal: AbortSignal,
 ): Promise<(record: OperationRecord) => Promise<OperationSlice | undefined>> {
-  const filter = eventOf(operation) === 'redrive' ? filterOf(operation) : undefined;
-  const jobs = (await movedJobs(store, operation, signal)) ?? (filter && { filters: stepFilters(operation, filter) });
-  if (jobs === undefined) return (record) => nextBatch(store, record, limit);
-  const left = (await new JobDependencies(store).retryOrder(jobs, signal)).reverse();
-  return async ({ at }) => (left.length === 0 ? undefined : { ids: left.splice(-limit).reverse(), next: at });
+  const { act: action, selection } = operation;
+  const excluded = excludedIds(operation);
+  const listed = (await listedJobs(store, operation, signal))?.filter((id) => !excluded.has(id));
+  // Found before any job is retried, because the retry of a dependency revives the jobs that died with it.
+  const blocked =
+    action.kind === 'redrive'
+      ? await new JobRetry(store, action).blockedAmong(listed ?? ('ids' in selection ? selection.ids : []), {
+          isAlone: isOneJob(planRequest(operation)),
+        })
+      : new Map<JobId, SkipReason>();
+  const left = listed?.reverse();
+  return async (record) => {
+    const batch = left ? batchOfList(record, left, limit) : await nextBatch(store, record, limit);
+    if (batch === undefined) return undefined;
+    const ids = batch.ids.filter((id) => !excluded.has(id));
+    const reasons: ReadonlyMap<JobId, SkipReason> = hasExceptions(action)
+      ? await skippedAmong(store, action, batch.rows ?? (await readCandidates(store, ids)))
+      : blocked;
+    const skipped = ids.flatMap((id) => reasons.get(id) ?? []);
+    return { ids: ids.filter((id) => !reasons.has(id)), next: batch.next, skipped };
+  };
+}
+
+/**
+ * Counts the jobs that a batch has passed. A filter also finds jobs outside the plan, including those that the
+ * operation itself has changed, so it counts no more than the plan has.
+ */
+export function withSkipped(record: OperationRecord, { skipped: reasons }: OperationSlice): OperationRecord {
+  const skipped = { ...record.skipped };
+  const isCapped = 'filter' in record.selection && !record.isPartial;
+  for (const reason of reasons) {
+    const count = (skipped[reason] ?? 0) + 1;
+    if (!isCapped || count <= (record.plannedSkips?.[reason] ?? 0)) skipped[reason] = count;
+  }
+  return { ...record, skipped };
+}
+
+/** All of an operation's jobs in order, if it cannot find them a batch at a time. */
+async function listedJobs(store: JobStore, record: OperationRecord, signal: AbortSignal): Promise<JobId[] | undefined> {
+  const filter = eventOf(record) === 'redrive' ? filterOf(record) : undefined;
+  const jobs = (await movedJobs(store, record, signal)) ?? (filter && { filters: stepFilters(record, filter) });
+  return jobs && new JobDependencies(store).retryOrder(jobs, signal);
+}
+
+/** Takes the batch from the end of `left`. */
+function batchOfList({ at }: OperationRecord, left: JobId[], limit: number): Batch | undefined {
+  return left.length === 0 ? undefined : { ids: left.splice(-limit).reverse(), next: at };
 }
 
 /**
@@ -60,7 +111,7 @@ async function movedJobs(store: JobStore, record: OperationRecord, signal: Abort
 }
 
 /** Up to `limit` candidates. The store skips those that changed after the plan. `undefined` when none are left. */
-async function nextBatch(store: JobStore, record: OperationRecord, limit: number): Promise<OperationSlice | undefined> {
+async function nextBatch(store: JobStore, record: OperationRecord, limit: number): Promise<Batch | undefined> {
   const { selection } = record;
   const batch =
     'ids' in selection
@@ -77,7 +128,7 @@ async function nextBatch(store: JobStore, record: OperationRecord, limit: number
 export async function resumedRecord(store: JobStore, id: string, stored: OperationRecord): Promise<OperationRecord> {
   const current = (stored.format ?? 1) < UPGRADED_FORMAT ? await upgraded(store, stored) : stored;
   const record = await withInterruptedBatch(store, id, current);
-  // A retry by filter lists the stale jobs again, because they are still dead.
+  // A retry by filter lists the skipped jobs again, because they are still dead.
   const skipped = eventOf(record) === 'redrive' && 'filter' in record.selection ? {} : record.skipped;
   return { ...record, skipped };
 }
@@ -103,7 +154,7 @@ function batchOfIds(
   { at: { step }, missing }: OperationRecord,
   all: readonly JobId[],
   limit: number,
-): OperationSlice | undefined {
+): Batch | undefined {
   const unknown = new Set(missing);
   const ids = [...new Set(all)].filter((id) => !unknown.has(id)).slice(step, step + limit);
   return ids.length === 0 ? undefined : { ids, next: { step: step + ids.length } };
@@ -114,20 +165,21 @@ async function batchOfFilter(
   record: OperationRecord,
   planned: JobFilter,
   limit: number,
-): Promise<OperationSlice | undefined> {
+): Promise<Batch | undefined> {
   const { step } = record.at;
   const filter = stepFilters(record, planned)[step];
   if (filter === undefined) return undefined;
-  const ids: JobId[] = [];
+  const rows: JobRow[] = [];
+  const batch = (next: Batch['next']): Batch => ({ ids: rows.map(({ id }) => id), rows, next });
   let { cursor } = record.at;
   for (;;) {
-    const wanted = Math.min(limit - ids.length, STORE_LIMITS.pageRowsMax);
+    const wanted = Math.min(limit - rows.length, STORE_LIMITS.pageRowsMax);
     const page = await store.browse(filter, { limit: wanted, ...(cursor === undefined ? {} : { cursor }) });
-    ids.push(...page.rows.map(({ id }) => id));
+    rows.push(...page.rows);
     cursor = page.next;
-    if (cursor === undefined) return { ids, next: { step: step + 1 } };
+    if (cursor === undefined) return batch({ step: step + 1 });
     // A short page means a slow search. Ending the batch there lets the runner notice a pause or an abort.
-    if (ids.length === limit || page.rows.length < wanted) return { ids, next: { step, cursor } };
+    if (rows.length === limit || page.rows.length < wanted) return batch({ step, cursor });
   }
 }
 

@@ -13,7 +13,7 @@ import { newestOf, type StoredRecord } from '../records/records.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { Redaction, StoredLabel } from '../redaction/redaction.js';
 import type { RetryGroupReader } from '../views/retry-group-reader.js';
-import { actionTarget, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
+import { actionTarget, excludedIds, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
 import { DiedAgain } from './died-again.js';
 import { expireOperationJobs } from './operation-jobs.js';
 import {
@@ -32,6 +32,7 @@ import {
   namespaceOf,
   type OperationStorage,
 } from './operation-storage.js';
+import { totalOf } from './skipped-jobs.js';
 
 export const RUNS_QUEUE = 'holdfast.operation-runs';
 const LISTED_MAX = 100;
@@ -128,7 +129,8 @@ export class BulkOperations {
     const created = await storage.create({
       ...start,
       act: bulkActionForPrevious(target.act),
-      plannedStale: plan.plannedStale,
+      plannedSkips: plan.plannedSkips,
+      isPartial: plan.isPartial,
       selection: await this.#orderedSelection(plan),
       ...label,
       ...{ format: RECORD_FORMAT, key, activity, missing, done: 0, skipped, at: { step: 0 } },
@@ -250,7 +252,7 @@ export class BulkOperations {
   /** Stores the final status, in the operation's record and in the activity log. */
   async end(record: OperationRecord, status: 'done' | 'aborted' | 'failed', problem?: string): Promise<void> {
     const counted = Object.values(record.skipped).reduce((sum, count) => sum + count, record.done);
-    const matched = record.planned + (record.plannedStale ?? 0);
+    const matched = record.planned + totalOf(record.plannedSkips);
     const changed = status === 'done' ? Math.max(0, matched - counted) : 0;
     const skipped = changed === 0 ? record.skipped : { ...record.skipped, changed };
     const ended = { ...record, status, skipped, endedAtMs: this.#clock.now() };
@@ -275,8 +277,9 @@ export class BulkOperations {
    * have read the previous requested state.
    */
   async enqueueRun(id: string, record: OperationRecord): Promise<void> {
-    // 0.5.0 would fail an operation with this filter, and does not claim this name.
-    const name = filterOf(record)?.operation === undefined ? 'run' : 'runByOperation';
+    // 0.5.0 would fail on this filter or change the excluded jobs, but does not claim the second name.
+    const isPlain = filterOf(record)?.operation === undefined && excludedIds(record).size === 0;
+    const name = isPlain ? 'run' : 'runSubset';
     const job = { queue: RUNS_QUEUE, name, payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;

@@ -10,12 +10,9 @@ import {
   type JobStore,
   LIFECYCLE,
   type PlanRequest,
-  type SelectionPlan,
-  type Total,
+  type SkipReason,
+  type StaleReason,
 } from '@holdfast/contract';
-import { STORE_LIMITS } from '@holdfast/contract/internal';
-import { JobRetry, type RetryPreview } from '../../steps/retry/job-retry.js';
-import { countHalfDone } from '../steps/step-counts.js';
 
 export const PLAN_VALID_MS = 15 * 60_000;
 const DRAINED: readonly JobState[] = ['ready', 'scheduled'];
@@ -25,41 +22,11 @@ export interface Plan {
   readonly target: BulkTarget;
   readonly asOf: string;
   readonly planned: number;
-  /** The stale jobs that a retry skips, which `planned` does not count. */
-  readonly plannedStale?: number | undefined;
+  /** The jobs that will be skipped although their state allows the action. `planned` does not count them. */
+  readonly plannedSkips?: Readonly<Partial<Record<SkipReason | StaleReason, number>>> | undefined;
+  /** Counting stopped early, so more jobs than `plannedSkips` may be skipped. */
+  readonly isPartial?: true | undefined;
   readonly expiresAtMs: number;
-}
-
-export interface TargetCounts extends RetryPreview {
-  readonly selection: SelectionPlan;
-  readonly ineligible: SelectionPlan['states'];
-  readonly suspendedMax?: number;
-  readonly halfDone?: Total;
-}
-
-/** Counts the jobs that a bulk action would affect. Changes nothing. */
-export async function countTarget(
-  store: JobStore,
-  target: BulkTarget,
-  limit?: { readonly scanMax: number },
-): Promise<TargetCounts> {
-  const selection = await store.plan(planRequest(target), limit);
-  const states = eligibleStates(target);
-  let eligible = 0;
-  const ineligible: Partial<Record<JobState | 'missing', number>> = {};
-  for (const [state, count] of Object.entries(selection.states)) {
-    if (states.some((fitting) => fitting === state)) eligible += count;
-    else ineligible[state as JobState] = count;
-  }
-  if (target.act.kind === 'redrive') {
-    const retry = new JobRetry(store, target.act);
-    return { selection, ineligible, ...(await retry.preview(planRequest(target), eligible)) };
-  }
-  const changesTime = target.act.kind === 'runNow' || target.act.kind === 'reschedule';
-  const suspendedMax = changesTime ? Math.min(eligible, await suspendedIn(store, selection)) : 0;
-  const endsJobs = eventOf(target) === 'cancel' || eventOf(target) === 'remove';
-  const halfDone = endsJobs ? await countHalfDone(store, planRequest(target), states) : {};
-  return { selection, eligible, ineligible, ...halfDone, ...(suspendedMax > 0 && { suspendedMax }) };
 }
 
 /** The parameters of an action that the audit trail records. */
@@ -71,13 +38,6 @@ export function actionTarget(action: BulkAction): ActivityEntry['target'] {
   if (action.kind === 'reschedule') return { runAtMs: action.runAtMs };
   if (action.kind === 'reprioritise') return { priority: action.priority };
   return action.kind === 'transfer' ? { toQueue: action.queue } : {};
-}
-
-/** An upper bound on the suspended jobs of a selection. Stores count them by queue, but not by filter. */
-async function suspendedIn(store: JobStore, { queues }: SelectionPlan): Promise<number> {
-  const listsAllQueues = queues.length < STORE_LIMITS.planQueuesMax;
-  const summaries = await store.queues(listsAllQueues ? queues.map(({ queue }) => queue) : undefined);
-  return summaries.reduce((sum, { suspended = 0 }) => sum + suspended, 0);
 }
 
 /**
@@ -110,6 +70,10 @@ export function eligibleStates(target: BulkTarget): readonly JobState[] {
 
 export function filterOf({ selection }: BulkTarget): JobFilter | undefined {
   return 'filter' in selection ? selection.filter : undefined;
+}
+
+export function excludedIds({ selection }: BulkTarget): ReadonlySet<JobId> {
+  return new Set('filter' in selection ? selection.except : []);
 }
 
 /** Whether the store may have lost commits since the plan was made. */

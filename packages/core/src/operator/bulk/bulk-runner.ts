@@ -13,8 +13,6 @@ import {
 import { type BackgroundTask, backgroundTasksOf, storeTime } from '@holdfast/contract/internal';
 import { sumOfOutcomes } from '../../flows/flow-actions.js';
 import { JobDependencies } from '../../flows/job-dependencies.js';
-import { rescheduleJobs } from '../../producer/reschedule-jobs.js';
-import { runJobsNow } from '../../producer/run-jobs-now.js';
 import { pause } from '../../runtime/delays.js';
 import { PassLoop, periodicPass } from '../../runtime/pass-loop.js';
 import { startWorker, type Worker } from '../../start-worker.js';
@@ -24,7 +22,7 @@ import { transferJobs } from '../../steps/transfer-jobs.js';
 import type { JobContext } from '../../worker/handlers/handler.js';
 import { actionOrigin } from '../audit/acting-person.js';
 import { OperatorError } from '../operator-error.js';
-import { batchSource, type OperationSlice, resumedRecord } from './bulk-batches.js';
+import { batchSource, type OperationSlice, resumedRecord, withSkipped } from './bulk-batches.js';
 import { type BulkOperations, RUNS_QUEUE } from './bulk-operations.js';
 import { eventOf, planRequest } from './bulk-plan.js';
 import { withBatch } from './changed-jobs.js';
@@ -105,7 +103,7 @@ export class BulkRunner {
       // An operation saves its progress in its own record, and must outlast any number of restarts.
       maxCrashes: null,
       // Releases up to 0.5.0 stored jobs with the last four names.
-      handlers: { run, runByOperation: run, runEntry: run, runExtended: run, runTimed: run, runRetries: run },
+      handlers: { run, runSubset: run, runEntry: run, runExtended: run, runTimed: run, runRetries: run },
     });
     const { warn } = this.#options;
     worker.on('error', ({ error, during }) => warn(`Bulk operation worker error: ${String(error)}`, during));
@@ -152,7 +150,7 @@ export class BulkRunner {
       }
       const batch = await nextBatch(record);
       if (batch === undefined) return this.#end(record, 'done');
-      const next = await this.#apply(id, record, batch, change);
+      const next = withSkipped(await this.#apply(id, record, batch, change), batch);
       // Time lost to a slow store is not made up for.
       dueAtMs = Math.max(
         dueAtMs + ((next.done - record.done) * 1000) / record.ratePerSecond,
@@ -201,7 +199,7 @@ function isFinal(error: unknown): error is HoldfastError | OperatorError {
   return error.outcome !== 'unknown' && !TRANSIENT_CODES.includes(error.code);
 }
 
-/** Returns the function that applies an action to each batch of one run. */
+/** Returns the function that applies an action to each batch of one run. See `batchSource` for what it skips. */
 function changeOf(store: JobStore, target: BulkTarget): Change {
   const { act: action } = target;
   switch (action.kind) {
@@ -212,7 +210,7 @@ function changeOf(store: JobStore, target: BulkTarget): Change {
     case 'transfer':
       return (jobs, by) => transferJobs(store, jobs, action.queue, by);
     case 'reschedule':
-      return (jobs, by) => rescheduleJobs(store, jobs, action.runAtMs, by);
+      return (jobs, by) => store.reschedule(jobs, action.runAtMs, by);
     case 'reprioritise':
       return (jobs, by) => store.reprioritise(jobs, action.priority, by);
     case 'remove':
@@ -221,7 +219,7 @@ function changeOf(store: JobStore, target: BulkTarget): Change {
     case 'drain':
       return (jobs, by) => store.cancel(jobs, by);
     case 'runNow':
-      return (jobs, by) => runJobsNow(store, jobs, by);
+      return (jobs, by) => store.runNow(jobs, by);
     default:
       throw new InvalidArgumentError('act', action satisfies never, 'an action that this release supports');
   }

@@ -1,6 +1,7 @@
 import type { BulkAction, BulkOperation, JobId } from '@holdfast/contract';
 import type { PendingEntry } from '../audit/activity-log.js';
 import type { StoredLabel } from '../redaction/redaction.js';
+import type { Plan } from './bulk-plan.js';
 
 /**
  * Records written by the first release have no `format`. The plan's fingerprint can be of version 2 from format 4 on,
@@ -16,12 +17,13 @@ export type RequestedState = 'run' | 'pause' | 'abort';
 /**
  * The stored progress of an operation, which only its runner updates. The field names are part of the stored format.
  */
-export interface OperationRecord extends Omit<BulkOperation, 'id' | 'jobsRecorded' | 'diedAgain'>, StoredLabel {
+export interface OperationRecord
+  extends Omit<BulkOperation, 'id' | 'jobsRecorded' | 'diedAgain'>,
+    StoredLabel,
+    Pick<Plan, 'plannedSkips' | 'isPartial'> {
   readonly format?: number;
   readonly key: string;
   readonly asOf: string;
-  /** See `Plan.plannedStale`. */
-  readonly plannedStale?: number | undefined;
   /** Ids that matched no job when the operation was created. Jobs that later get these ids are not touched. */
   readonly missing?: readonly JobId[];
   /** In a record that is stored as an entry: what an operator last requested. */
@@ -60,7 +62,8 @@ export function toResponse({ id, record, requested }: StoredOperation): BulkOper
     format: _format,
     key: _key,
     asOf: _asOf,
-    plannedStale: _plannedStale,
+    plannedSkips: _plannedSkips,
+    isPartial: _isPartial,
     missing: _missing,
     requested: _requested,
     wishKey: _wishKey,

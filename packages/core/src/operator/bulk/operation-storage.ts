@@ -4,7 +4,7 @@ import { EntryRecords } from '../records/entry-records.js';
 import { JobRecords } from '../records/job-records.js';
 import type { CreatedRecord, Records } from '../records/records.js';
 import { needsRetrySearch } from '../search/retry-search.js';
-import { filterOf } from './bulk-plan.js';
+import { excludedIds, filterOf } from './bulk-plan.js';
 import { isOver, OPERATION_RETENTION_MS, type OperationRecord, type RequestedState } from './operation-record.js';
 
 /** The job name of a record until its operation ends. */
@@ -19,10 +19,13 @@ export const NAMESPACES = {
   extended: 'holdfast.operations.extended',
   timed: 'holdfast.operations.timed',
   retries: 'holdfast.operations.retries',
+  except: 'holdfast.operations.except',
 } as const;
 const PLAIN_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
 
 export function namespaceOf(target: BulkTarget): string {
+  // Release 0.5.0 does not read this namespace, so it cannot resume such an operation and ignore its exclusions.
+  if (excludedIds(target).size > 0) return NAMESPACES.except;
   const filter = filterOf(target) ?? {};
   if (needsRetrySearch(filter)) return NAMESPACES.retries;
   if (filtersByDuration(filter)) return NAMESPACES.timed;

@@ -1,15 +1,4 @@
-import type {
-  JobFilter,
-  JobId,
-  JobRow,
-  JobState,
-  JobStore,
-  Page,
-  PlanRequest,
-  QueueStepsResponse,
-  QueueSummary,
-  Total,
-} from '@holdfast/contract';
+import type { JobId, JobStore, QueueStepsResponse, QueueSummary } from '@holdfast/contract';
 import { STEPS_NAMESPACE, STORE_LIMITS, stepKeys } from '@holdfast/contract/internal';
 import { readOr } from '../../errors/error-cause.js';
 import { isUnfinished } from '../../flows/storage/flow-jobs.js';
@@ -20,7 +9,6 @@ import { isAtStep, type ListedJob, readProgress, type StepProgress, stepsAt, wit
 
 /** Counts jobs by their steps. Stores do not index steps, so this reads a row and a head for each job. */
 
-const JOBS_MAX = 200_000;
 /** The number of jobs that are sampled in each state. The OpenAPI description of `GET queues/steps` states it. */
 const SAMPLE_JOBS_MAX = 1000;
 const STEP_NAMES_MAX = 100;
@@ -119,51 +107,4 @@ async function firstRecords<Value>(store: JobStore, prefix: string, count = fals
   const page = await store.entries({ namespace: STEPS_NAMESPACE, prefix, limit: STORE_LIMITS.entriesMax, count });
   const records = page.entries.flatMap(({ value }) => readOr<Value[]>([], () => [JSON.parse(value)]));
   return { records, total: page.total };
-}
-
-/** Counts the selected jobs in these states that have done part of their work. */
-export async function countHalfDone(
-  store: JobStore,
-  jobs: PlanRequest,
-  states: readonly JobState[],
-): Promise<{ halfDone?: Total }> {
-  let value = 0;
-  let isComplete = true;
-  const count = ({ hasWorked }: StepProgress): void => {
-    if (hasWorked) value++;
-  };
-  const open: JobState[] = states.filter((state) => state !== 'completed' && state !== 'cancelled');
-  if ('ids' in jobs) {
-    const eligible = (await withStates(store, jobs.ids)).filter(({ state }) => open.includes(state));
-    (await readProgress(store, eligible)).forEach(count);
-  } else
-    isComplete = await visitJobs(
-      store,
-      open.map((state) => ({ ...jobs.all, state })),
-      count,
-    );
-  return value === 0 ? {} : { halfDone: { value, relation: isComplete ? 'exact' : 'atLeast' } };
-}
-
-/** @returns false if it stopped at `JOBS_MAX` jobs of a filter */
-async function visitJobs(
-  store: JobStore,
-  filters: readonly JobFilter[],
-  visit: (progress: StepProgress) => void,
-): Promise<boolean> {
-  let isComplete = true;
-  for (const filter of (await hasAnySteps(store)) ? filters : []) {
-    const read = (cursor?: string) =>
-      store.browse(filter, { limit: STORE_LIMITS.pageRowsMax, ...(cursor && { cursor }) });
-    let page: Page<JobRow> | undefined = await read();
-    for (let jobs = 0; page !== undefined && jobs < JOBS_MAX; jobs += STORE_LIMITS.pageRowsMax) {
-      const { rows, next }: Page<JobRow> = page;
-      [page] = await Promise.all([
-        next === undefined ? undefined : read(next),
-        readProgress(store, rows).then((found) => found.forEach(visit)),
-      ]);
-    }
-    isComplete &&= page === undefined;
-  }
-  return isComplete;
 }

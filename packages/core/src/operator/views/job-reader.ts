@@ -20,10 +20,9 @@ import { JobDependencies } from '../../flows/job-dependencies.js';
 import { readRunningSteps } from '../../history/current-work.js';
 import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { Flows } from '../../producer/start-flows.js';
-import { findBlockedJobs } from '../../steps/retry/final-failures.js';
 import { cancelledRunsOf } from '../../worker/attempts/cancelled-runs.js';
 import type { FilterQuery } from '../checks/job-filters.js';
-import { exportJobs } from '../export-jobs.js';
+import { type ExportOptions, exportJobs } from '../export-jobs.js';
 import { noSuchJob } from '../operator-error.js';
 import { allGroups, lastErrorOf, storedFingerprint } from '../redaction/error-groups.js';
 import { RedactedSteps } from '../redaction/redacted-steps.js';
@@ -93,7 +92,6 @@ export class JobReader {
     const limitReasons = redacted.limitReasons(facts.limits, safe.job);
     const why = whyNotRunning(safe.job, { ...facts, limits: limitReasons, steps, ...(flow && { flow }) });
     const unreadMessages = await unreadMessagesOf(store, job, steps ?? []);
-    const [blocked] = job.state === 'dead' && steps?.length ? await findBlockedJobs(store, [job.id]) : [];
     const cancelledRun = cancelledRunOf(store, job, redaction);
     const [sameError, waitingStep] = await Promise.all([
       // The count can take a scan of many dead jobs, and the job is worth showing without it.
@@ -108,7 +106,7 @@ export class JobReader {
       ...(cancelledRun && { cancelledRun }),
       ...(sameError && { sameError }),
       ...(waitingStep && { waitingStep }),
-      ...summariseSteps(steps, blocked?.step),
+      ...(await summariseSteps(store, job, steps)),
       ...stepTimes(steps ?? [], running),
       ...(unreadMessages.length > 0 && { unreadMessages }),
       ...(stream && { stream }),
@@ -142,11 +140,15 @@ export class JobReader {
   }
 
   /** @returns the records of the file */
-  async export(query: FilterQuery, format: 'jsonl' | 'csv', signal: AbortSignal): Promise<AsyncIterable<string>> {
+  async export(
+    { except, ...query }: FilterQuery & Pick<ExportOptions, 'except'>,
+    format: 'jsonl' | 'csv',
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<string>> {
     const { searchable, filters, redaction } = this.#parts;
     const redact = (job: JobDetail) => redaction.job(job).job;
     const dependencies = new JobDependencies(searchable);
-    return exportJobs(searchable, await filters.fromQuery(query), { format, redact, signal, dependencies });
+    return exportJobs(searchable, await filters.fromQuery(query), { format, redact, except, signal, dependencies });
   }
 
   async #withFailingJob(reason: WhyReason, place?: JobFlow, step?: ShownStep): Promise<WhyReason> {

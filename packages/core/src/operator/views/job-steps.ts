@@ -8,10 +8,12 @@ import {
 } from '@holdfast/contract';
 import { identityOf, stepKeys } from '@holdfast/contract/internal';
 import { unreadMessages } from '../../steps/mailboxes.js';
+import { findBlockedJobs } from '../../steps/retry/final-failures.js';
 import type { RunningStep } from '../../steps/step-runs.js';
 import { readSteps } from '../../steps/storage/read-steps.js';
 import { hasCallback, hasEnded } from '../../steps/storage/step-records.js';
 import { OperatorError } from '../operator-error.js';
+import { readProgress } from '../steps/step-progress.js';
 
 const TIMED_CALLBACKS_MAX = 20;
 const TIMED_WAITS_MAX = 10;
@@ -28,18 +30,25 @@ export async function storedSteps(store: JobStore, job: JobDetail): Promise<JobS
 }
 
 /** @param steps `undefined` if they could not be read */
-export function summariseSteps(steps: readonly JobStep[] | undefined, blockedAt?: string): Pick<JobResponse, 'steps'> {
+export async function summariseSteps(
+  store: JobStore,
+  job: JobDetail,
+  steps: readonly JobStep[] | undefined,
+): Promise<Pick<JobResponse, 'steps'>> {
   if (steps === undefined) return { steps: { total: 0, isUnreadable: true } };
   const last = steps.at(-1);
   if (last === undefined) return {};
   const next = steps.find(({ state, isFinal }) => state !== 'completed' && !isFinal);
   const final = steps.findLast(({ isFinal }) => isFinal);
+  const [blocked] = job.state === 'dead' ? await findBlockedJobs(store, [job.id]) : [];
+  const progress = (await readProgress(store, [job])).get(job.id);
   return {
     steps: {
       total: steps.length,
       resumes: next ? { position: 'at', step: next.name } : { position: 'after', step: last.name },
       ...(final && { finalFailure: final.name }),
-      ...(blockedAt !== undefined && { blockedAt }),
+      ...(blocked?.step !== undefined && { blockedAt: blocked.step }),
+      ...(progress?.hasWorked && { isHalfDone: true }),
     },
   };
 }

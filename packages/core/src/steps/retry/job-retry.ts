@@ -1,6 +1,7 @@
 import type {
   ActionOrigin,
   ActionOutcome,
+  BlockReason,
   JobFilter,
   JobId,
   JobStore,
@@ -9,7 +10,6 @@ import type {
   PlanRequest,
   RedriveOptions,
   RedriveOutcome,
-  StaleCounts,
   StaleReason,
 } from '@holdfast/contract';
 import {
@@ -35,11 +35,17 @@ const SAMPLE_MAX = 10;
 const LATER_STEPS_MAX = 100;
 const CONCURRENT_RESETS = 20;
 
-export interface RetryPreview extends RetryFindings {
-  readonly eligible: number;
-  readonly stale?: StaleCounts;
-  /** The stale jobs, unless the retry includes them. */
-  readonly skipped?: ReadonlySet<JobId>;
+interface RetryPreview {
+  /** The stale jobs, even if the retry includes them. */
+  readonly stale: ReadonlyMap<JobId, StaleReason>;
+  readonly skipped: ReadonlyMap<JobId, StaleReason | BlockReason>;
+}
+
+interface SelectionFacts {
+  /** One job was selected on its own, which retries it even if it is stale. */
+  readonly isAlone: boolean;
+  /** That job is also named without a plan. See `JobStore.redrive`. */
+  readonly isSingleJob?: boolean | undefined;
 }
 
 /** One retry of dead jobs. The application, the admin API, the CLI and the gateways all retry through this class. */
@@ -61,19 +67,39 @@ export class JobRetry {
     this.#stale = stale;
   }
 
-  /** Changes nothing. @param dead The number of dead jobs in the selection. */
-  async preview(jobs: PlanRequest, dead: number): Promise<RetryPreview> {
-    if (dead === 0) return { eligible: 0 };
-    const { includeStale } = this.#options;
-    const mayBeStale = 'ids' in jobs ? !isOneJob(jobs) : await this.#stale.mayExistIn(jobs.all.queue);
-    const stale = new Map<JobId, StaleReason>();
-    for await (const ids of 'ids' in jobs ? [jobs.ids] : this.#pagesToInspect(jobs.all, mayBeStale)) {
-      if (mayBeStale) for (const [id, reason] of await this.#stale.among(ids)) stale.set(id, reason);
-      await this.#inspect(includeStale ? ids : ids.filter((id) => !stale.has(id)));
+  /** If this is false, the retry skips no dead job that matches the filter. It lists no jobs. */
+  async maySkip(filter: JobFilter, limit: { readonly scanMax?: number }): Promise<boolean> {
+    if (await this.#stale.mayExistIn(filter.queue)) return true;
+    if (filter.attemptsMin) return false;
+    const count = async (more?: JobFilter) =>
+      (await this.#store.plan({ all: { ...filter, state: 'dead', ...more } }, limit)).matched.value;
+    return (await count({ attemptsMin: 1 })) !== (await count());
+  }
+
+  /** Finds what a retry of these jobs in this order would skip, and adds the others to the findings. */
+  async preview(ids: readonly JobId[], facts: SelectionFacts): Promise<RetryPreview> {
+    const stale = facts.isAlone ? new Map<JobId, StaleReason>() : await this.#stale.among(ids);
+    const blocked = await this.blockedAmong(ids, facts);
+    const skipped = new Map<JobId, StaleReason | BlockReason>([
+      ...blocked,
+      ...(this.#options.includeStale ? [] : stale),
+    ]);
+    await this.#inspect(ids.filter((id) => !skipped.has(id)));
+    return { stale, skipped };
+  }
+
+  /** The jobs that the store would not retry in this order, except those that `runBatch` skips as stale. */
+  async blockedAmong(ids: readonly JobId[], facts: SelectionFacts): Promise<Map<JobId, BlockReason>> {
+    const { includeStale = false } = this.#options;
+    const redrive = { includeSuperseded: includeStale, isSingleJob: facts.isSingleJob ?? false };
+    const blocked = new Map<JobId, BlockReason>();
+    for (const chunk of chunksOf(ids, STORE_LIMITS.pieceJobsMax)) {
+      const plan = await this.#store.plan({ ids: chunk, redrive });
+      for (const [id, reason] of Object.entries(plan.blocked ?? {})) blocked.set(id, reason);
     }
-    const found = { ...this.findings, ...(stale.size > 0 && { stale: countByReason(stale.values()) }) };
-    if (includeStale) return { ...found, eligible: dead };
-    return { ...found, eligible: Math.max(0, dead - stale.size), skipped: new Set(stale.keys()) };
+    if (includeStale || facts.isAlone) return blocked;
+    for (const id of (await this.#stale.among([...blocked.keys()])).keys()) blocked.delete(id);
+    return blocked;
   }
 
   /** Like `JobStore.redrive`, but skips stale jobs, and no job is retried before its dependencies. */
@@ -92,12 +118,19 @@ export class JobRetry {
   }
 
   /** Lists the jobs first, to retry them in order. @param asOf That of their plan. */
-  async *runInBatches(jobs: PlanRequest, by: ActionOrigin, asOf?: string): AsyncGenerator<ActionOutcome> {
+  async *runInBatches(
+    jobs: PlanRequest,
+    by: ActionOrigin,
+    asOf?: string,
+    except: ReadonlySet<JobId> = new Set(),
+  ): AsyncGenerator<ActionOutcome> {
     if ('ids' in jobs && isOneJob(jobs)) return yield this.runBatch(jobs, by, true);
     const all = await this.#dependencies.retryOrder(
       'ids' in jobs ? jobs : { filters: [{ ...jobs.all, state: 'dead' }] },
     );
-    for (const ids of chunksOf(all, STORE_LIMITS.pieceJobsMax)) yield this.runBatch({ ids, ...(asOf && { asOf }) }, by);
+    const wanted = all.filter((id) => !except.has(id));
+    for (const ids of chunksOf(wanted, STORE_LIMITS.pieceJobsMax))
+      yield this.runBatch({ ids, ...(asOf && { asOf }) }, by);
   }
 
   /**
@@ -126,9 +159,9 @@ export class JobRetry {
     return 'all' in jobs && this.#stale.mayExistIn(jobs.all.queue);
   }
 
-  /** Yields nothing if no job of the store has steps, unless some may be stale. */
-  async *#pagesToInspect(filter: JobFilter, mayBeStale = false): AsyncGenerator<JobId[]> {
-    if (!(mayBeStale || (await hasAnySteps(this.#store)))) return;
+  /** Yields nothing if no job of the store has steps. */
+  async *#pagesToInspect(filter: JobFilter): AsyncGenerator<JobId[]> {
+    if (!(await hasAnySteps(this.#store))) return;
     const ids: JobId[] = [];
     for await (const rows of matchingPages(this.#store, { ...filter, state: 'dead' })) {
       ids.push(...rows.map(({ id }) => id));

@@ -493,9 +493,10 @@ const bulkSelection = z.union(
     z.strictObject({ ids: ids.describe('The ids of the jobs.') }),
     z.strictObject({
       filter: FILTER.describe('Conditions that a job must all meet. `GET jobs` returns such a filter.'),
+      except: optional(ids, 'The ids of jobs to leave alone, even if they match.'),
     }),
   ],
-  { error: `must be { ids } with 1 to ${IDS_MAX} job ids, or { filter }` },
+  { error: `must be { ids } with 1 to ${IDS_MAX} job ids, or { filter } with as many optional ids in except` },
 );
 
 export const BULK_PLAN_BODY = z
@@ -527,7 +528,8 @@ export const PLAN = z.strictObject({
   target: BULK_PLAN_BODY,
   asOf: text(SEARCH_LENGTH_MAX),
   planned: integer(0, Number.MAX_SAFE_INTEGER),
-  plannedStale: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+  plannedSkips: z.record(text(NAME_LENGTH_MAX), integer(0, Number.MAX_SAFE_INTEGER)).optional(),
+  isPartial: z.literal(true).optional(),
   expiresAtMs: integer(0, timeMsMax),
 });
 

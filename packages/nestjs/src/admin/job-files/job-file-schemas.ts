@@ -8,6 +8,10 @@ export const EXPORT_QUERY = FILTER_QUERY.safeExtend({
     z.enum(['jsonl', 'csv'], { error: 'must be jsonl or csv' }),
     'The format of the file. Only `jsonl` can be imported. Default: `jsonl`.',
   ),
+  except: optional(
+    z.string({ error: 'must be job ids, separated by commas' }).transform((ids) => ids.split(',')),
+    'The ids of jobs to leave out, separated by commas.',
+  ),
 });
 
 export const IMPORT_QUERY = z.strictObject({

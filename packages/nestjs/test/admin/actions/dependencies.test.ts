@@ -38,11 +38,27 @@ it.each([
   ['ids', (ids: string[]) => runBulk('redrive', { ids })],
   ['allDead', () => posted('redrives', { allDead: {} })],
 ])('retries the jobs of %s oldest first, and dependants last', async (_, retry) => {
-  const { inOrder } = await outage();
+  const { inOrder, jobs: flow } = await outage();
   const redrive = vi.spyOn<JobStore, 'redrive'>(store, 'redrive');
   await retry(inOrder.toReversed());
-  expect(redrive.mock.calls.flatMap(([jobs]) => ('ids' in jobs ? jobs.ids : []))).toEqual(inOrder);
+  // `ship` never started, so only the retry of `charge` revives it.
+  const started = (ids: readonly string[]) => ids.filter((id) => id !== flow.ship);
+  expect(started(redrive.mock.calls.flatMap(([jobs]) => ('ids' in jobs ? jobs.ids : [])))).toEqual(started(inOrder));
 });
+
+it.each(['filter', 'ids'])(
+  'reports a job that never started as such, although a retry by %s revives it',
+  async (form) => {
+    const { inOrder } = await outage();
+    const coordinator = createCoordinator({ store });
+    const redrive = store.redrive.bind(store);
+    vi.spyOn<JobStore, 'redrive'>(store, 'redrive').mockImplementation((jobs, by) =>
+      redrive(jobs, by).finally(() => coordinator.runUntilIdle()),
+    );
+    const { planned, done, skipped } = await runBulk('redrive', form === 'ids' ? { ids: inOrder } : { filter: {} });
+    expect({ planned, done, skipped }).toEqual({ planned: 6, done: 6, skipped: { neverStarted: 1 } });
+  },
+);
 
 it.each([
   ['alone', (id: string) => posted(`jobs/${id}/actions/remove`, {})],

@@ -73,7 +73,7 @@ describe.each(process.env.HOLDFAST_TEST_FULL ? PLATFORMS : ['fastify'])('job act
     const target = { act: { kind: 'reschedule', runAtMs }, selection: { filter: { queue: 'print' } } };
     const { planId } = await posted<BulkPlanResponse>('bulk/plans', target);
     const { operation } = (await post('bulk/operations', { planId })).body;
-    expect(await ended(operation.id)).toMatchObject({ status: 'done', planned: 3, done: 2 });
+    expect(await ended(operation.id)).toMatchObject({ status: 'done', planned: 2, done: 2, skipped: { expiry: 1 } });
     expect(await store.job(second.id)).toMatchObject({ runAtMs, acts: [{ act: 'reschedule' }] });
     expect((await get<ActivityResponse>('activity')).entries[0]).toMatchObject({ target: { runAtMs } });
     expect((await store.entries({ namespace: 'holdfast.operations', prefix: '', limit: 1 })).entries).toEqual([]);

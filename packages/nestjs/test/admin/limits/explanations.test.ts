@@ -56,7 +56,7 @@ describe('the plan of a bulk action', () => {
       (await post('bulk/plans', { act: { kind }, selection }).expect(200)).body.plan;
     const scheduled = { filter: { state: 'scheduled' } };
     await add({ delayMs: 60_000 });
-    expect(await plan('runNow', scheduled)).not.toHaveProperty('suspendedMax');
+    expect((await plan('runNow', scheduled)).ineligible).toEqual({});
 
     const followers: string[] = [];
     for (const key of ['a', 'b']) {
@@ -64,9 +64,9 @@ describe('the plan of a bulk action', () => {
       await claim();
       followers.push(await add({ dedupe: { key, onConflict: 'debounce' } }));
     }
-    expect(await plan('runNow', scheduled)).toMatchObject({ eligible: 3, suspendedMax: 2 });
-    expect(await plan('runNow', { ids: followers.slice(1) })).toMatchObject({ eligible: 1, suspendedMax: 1 });
-    expect(await plan('cancel', scheduled)).not.toHaveProperty('suspendedMax');
+    expect(await plan('runNow', scheduled)).toMatchObject({ eligible: 1, ineligible: { dedupe: 2 } });
+    expect(await plan('runNow', { ids: followers.slice(1) })).toMatchObject({ eligible: 0, ineligible: { dedupe: 1 } });
+    expect((await plan('cancel', scheduled)).ineligible).toEqual({});
   });
 });
 

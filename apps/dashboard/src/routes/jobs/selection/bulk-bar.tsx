@@ -30,18 +30,21 @@ interface BulkBarProps {
 /** Appears with the first selected job. Its keys also work without a selection. */
 export function BulkBar({ selection, state, total, matching, shown }: BulkBarProps) {
   const exactTotal = total.relation === 'exact' ? total.value : undefined;
-  const currentSelection = () => (selection.all && matching ? { filter: matching() } : { ids: selection.ids });
+  const { except } = selection;
+  const currentSelection = () =>
+    selection.all && matching ? { filter: matching(), ...(except.length > 0 && { except }) } : { ids: selection.ids };
+  const matches = exactTotal === undefined ? undefined : Math.max(0, exactTotal - except.length);
   useBarKeys(selection, state, currentSelection);
   if (!selection.all && selection.size === 0) return null;
   return (
     <section className={styles.bar} aria-label={jobsText.selection}>
       <span role="status" className={styles.count}>
-        {selection.all ? jobsText.allSelected(exactTotal) : jobsText.selected(selection.size)}
+        {selection.all ? jobsText.allSelected(exactTotal, except.length) : jobsText.selected(selection.size)}
       </span>
       <BulkActions
         selection={selection}
         state={state}
-        count={selection.all ? exactTotal : selection.size}
+        count={selection.all ? matches : selection.size}
         currentSelection={currentSelection}
       />
       <EraseButton selection={selection} />
@@ -75,7 +78,8 @@ function BulkActions({ selection, state, count, currentSelection }: BulkActionsP
       target: { action: actionOf(action), selection: currentSelection() },
       onDone: selection.clear,
     });
-  const disabledReason = !selection.all && selection.size > IDS_MAX ? jobsText.tooMany : undefined;
+  const tooMany = selection.all ? jobsText.tooManyExcluded : jobsText.tooMany;
+  const disabledReason = selection.size + selection.except.length > IDS_MAX ? tooMany : undefined;
   return actionsFor(state).map((action, index) => (
     <ActionButton
       key={action}

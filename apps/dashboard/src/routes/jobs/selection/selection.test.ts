@@ -28,13 +28,20 @@ it('clears the selection when the filter changes', () => {
   expect(result.current.size).toBe(5);
   rerender({ filterKey: 'b' });
   expect(result.current.size).toBe(0);
+  rerender({ filterKey: 'a' });
+  expect(result.current.size).toBe(0);
 });
 
-it('clears an all-matching selection when one job is deselected', () => {
+it('keeps all other matching jobs selected when some are deselected', () => {
   const { result } = renderHook(() => useJobSelection('dead'));
+  act(() => result.current.toggle('a'));
   act(() => result.current.selectAll());
-  expect(result.current).toMatchObject({ all: true, size: 0 });
-  expect(result.current.has('any')).toBe(true);
-  act(() => result.current.toggle('any'));
-  expect(result.current).toMatchObject({ all: false, size: 0 });
+  act(() => result.current.toggle('b'));
+  expect(result.current).toMatchObject({ all: true, ids: [], except: ['b'] });
+  expect(['a', 'b', 'on another page'].map(result.current.has)).toEqual([true, false, true]);
+  act(() => result.current.toggleRange('d', order));
+  act(() => result.current.toggle('c'));
+  expect(result.current.except).toEqual(['b', 'd']);
+  act(() => result.current.set(order, true));
+  expect(result.current).toMatchObject({ all: true, except: [] });
 });

@@ -3,9 +3,12 @@ import { useMemo, useState } from 'react';
 /** The selected jobs of a list. The selection persists across pages, so it can include jobs that are not visible. */
 export interface JobSelection {
   readonly size: number;
+  /** The jobs that are selected individually. Empty with `all`. */
   readonly ids: readonly string[];
   /** Whether all jobs that match the filter are selected, including those on pages that were never loaded. */
   readonly all: boolean;
+  /** With `all`: the jobs that have been deselected. */
+  readonly except: readonly string[];
   selectAll(): void;
   has(id: string): boolean;
   toggle(id: string): void;
@@ -17,48 +20,40 @@ export interface JobSelection {
 
 interface SelectionState {
   readonly filterKey: string;
-  readonly ids: ReadonlySet<string>;
-  readonly last: string | undefined;
   readonly all: boolean;
+  /** The jobs whose checkbox differs from `all`. */
+  readonly toggled: ReadonlySet<string>;
+  readonly last: string | undefined;
 }
 
 /** The selection is cleared when `filterKey` changes. */
 export function useJobSelection(filterKey: string): JobSelection {
-  const [state, setState] = useState<SelectionState>(emptySelection(filterKey));
-  const current = useMemo(
-    () => (state.filterKey === filterKey ? state : emptySelection(filterKey)),
-    [state, filterKey],
-  );
+  const [state, setState] = useState(emptySelection(filterKey));
+  if (state.filterKey !== filterKey) setState(emptySelection(filterKey));
   return useMemo(() => {
-    const change = (ids: ReadonlySet<string>, last: string | undefined) =>
-      setState({ filterKey, ids, last, all: false });
+    const { all, toggled } = state;
+    const has = (id: string) => all !== toggled.has(id);
     const set = (ids: readonly string[], selected: boolean, last?: string) =>
-      change(withIds(current.ids, ids, selected), last);
-    const clear = () => change(new Set(), undefined);
+      setState({ ...state, toggled: withIds(toggled, ids, selected !== all), last });
+    const [ids, except] = all ? [[], [...toggled]] : [[...toggled], []];
     return {
-      size: current.ids.size,
-      ids: [...current.ids],
-      all: current.all,
-      selectAll: () => setState({ ...current, all: true }),
-      has: (id) => current.all || current.ids.has(id),
-      // The API cannot express "all except one", so deselecting a job clears an all-matching selection.
-      toggle: (id) => (current.all ? clear() : set([id], !current.ids.has(id), id)),
-      toggleRange: (id, order) =>
-        current.all ? clear() : set(between(current.last ?? id, id, order), !current.ids.has(id), id),
-      set: (ids, selected) => (current.all ? clear() : set(ids, selected)),
-      clear,
+      ...{ size: ids.length, ids, all, except, has, set },
+      selectAll: () => setState({ ...emptySelection(state.filterKey), all: true }),
+      toggle: (id) => set([id], !has(id), id),
+      toggleRange: (id, order) => set(between(state.last ?? id, id, order), !has(id), id),
+      clear: () => setState(emptySelection(state.filterKey)),
     };
-  }, [current, filterKey]);
+  }, [state]);
 }
 
 function emptySelection(filterKey: string): SelectionState {
-  return { filterKey, ids: new Set(), last: undefined, all: false };
+  return { filterKey, all: false, toggled: new Set(), last: undefined };
 }
 
-function withIds(ids: ReadonlySet<string>, changed: readonly string[], selected: boolean): ReadonlySet<string> {
+function withIds(ids: ReadonlySet<string>, changed: readonly string[], isIncluded: boolean): ReadonlySet<string> {
   const next = new Set(ids);
   for (const id of changed) {
-    if (selected) next.add(id);
+    if (isIncluded) next.add(id);
     else next.delete(id);
   }
   return next;
