@@ -2,9 +2,11 @@ import type { JobResponse, JobRow } from '@holdfast/contract';
 import { useState } from 'react';
 import { type JobActionKind, useJobAction } from '../../api/actions.js';
 import { displayState, StateBadge } from '../../components/data/state-badge.js';
+import { Banner } from '../../components/feedback/banner.js';
 import { showToast } from '../../components/feedback/toasts.js';
 import { Dialog } from '../../components/overlays/dialog.js';
 import { VisibleText } from '../../components/text/visible-text.js';
+import { bulkText } from '../bulk/bulk-text.js';
 import { ActionForm, ReasonField } from './action-form.js';
 import styles from './action-form.module.css';
 import { actionText } from './action-text.js';
@@ -34,6 +36,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
   const parameter = useActionParameter(action, job);
   const { kind: _kind, ...values } = parameter.action;
   const blockedAt = action === 'redrive' ? request.steps?.blockedAt : undefined;
+  const endsJob = action === 'remove' || action === 'cancel';
   const apply = useJobAction();
   const expected = useExpected(job.acts.at(-1), apply.error);
   const send = useSubmitAction({
@@ -60,7 +63,7 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
         busy={apply.isPending}
         confirm={blockedAt ? actionText.retryAnyway : actionText.jobVerb(action)}
         dismiss={action === 'cancel' ? actionText.keepJob : undefined}
-        danger={action === 'remove' || action === 'cancel'}
+        danger={endsJob}
         disabledReason={parameter.problem}
         onSubmit={submit}
         onClose={onClose}
@@ -70,6 +73,11 @@ export function JobActionDialog({ request, onClose }: JobActionDialogProps) {
           {action === 'redrive' && !blockedAt && <VisibleText text={actionText.resumes(request.steps)} />}
         </p>
         {blockedAt && <FinalFailuresBanner total={1} sample={[{ jobId: job.id, step: blockedAt }]} />}
+        {endsJob && request.steps?.isHalfDone && (
+          <Banner tone="caution" title={bulkText.oneHalfDone}>
+            {bulkText.halfDoneNote}
+          </Banner>
+        )}
         <p className={styles.scope}>
           <StateBadge state={displayState(job)} /> <strong>{<VisibleText text={job.name} />}</strong>{' '}
           <code>
