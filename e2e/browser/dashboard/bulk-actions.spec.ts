@@ -82,7 +82,7 @@ test.describe('a job that changed after it was displayed', () => {
     await dialog.getByRole('button', { name: 'Change priority' }).click();
     await expect(dialog).toContainText('JOB_STATE');
     await expect(dialog).toContainText('completed');
-    await page.keyboard.press('Escape');
+    await dialog.getByRole('button', { name: 'Go back' }).click();
     await expect(panel).toContainText('completed');
   });
 });

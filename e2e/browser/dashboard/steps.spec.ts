@@ -49,7 +49,7 @@ test('an admin approves a waiting job, and sees where its retry resumes', async 
     await expect(timeline).toContainText('received yes');
     await panel.getByRole('button', { name: 'Retry', exact: true }).click();
     await expect(dialog).toContainText('It resumes at the step “ship”.');
-    await page.keyboard.press('Escape');
+    await dialog.getByRole('button', { name: 'Go back' }).click();
 
     await timeline
       .getByRole('listitem')

@@ -9,7 +9,7 @@ import { queryOptions, useMutation, useQueryClient } from '@tanstack/react-query
 import { FAST_REFRESH_MS, OPERATION_REFRESH_MS, type RefreshOptions, SLOW_REFRESH_MS } from '../live/refresh.js';
 import { invalidateAfterAction } from './actions.js';
 import { getJson, postJson } from './http.js';
-import { isNotFound } from './problem.js';
+import { ApiProblem, isNotFound } from './problem.js';
 
 /** Counts the jobs that a bulk action would affect. Fetched once per dialog, so the user confirms the plan they saw. */
 export function planQuery(target: BulkPlanBody, dialogId: number) {
@@ -24,13 +24,14 @@ export function planQuery(target: BulkPlanBody, dialogId: number) {
   });
 }
 
-export function useStartOperation() {
+export function useStartOperation(onPlanExpired: () => void) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: BulkOperationBody) => postJson<BulkOperationResponse>(['bulk', 'operations'], body),
     // Seeds the cache so that Undo is available at once. The event stream may already have delivered newer data.
     onSuccess: (response) =>
       client.setQueryData<BulkOperationResponse>(['operation', response.operation.id], (cached) => cached ?? response),
+    onError: (error) => error instanceof ApiProblem && error.code === 'PLAN_EXPIRED' && onPlanExpired(),
     onSettled: () => invalidateAfterAction(client),
   });
 }

@@ -272,3 +272,24 @@ it('keeps the form after a conflict, and then expects what it has shown', async 
   const bodies = () => requests.filter(({ method }) => method === 'POST').map((request) => request.body);
   await waitFor(() => expect(bodies()).toEqual([{ expected: null }, { expected: { atMs: 7 } }]));
 });
+
+it('counts again when a plan has expired, and keeps the form even if that fails', async () => {
+  const plans = vi
+    .fn()
+    .mockReturnValueOnce({ body: { planId: 'p1', plan } })
+    .mockReturnValueOnce({ status: 503, body: { detail: 'Restarting.' } })
+    .mockReturnValue({ body: { planId: 'p2', plan } });
+  const start = vi.fn().mockReturnValue({ status: 410, body: { code: 'PLAN_EXPIRED' } });
+  mockApi({ 'GET meta': () => ({ body: meta }), 'POST bulk/plans': plans, 'POST bulk/operations': start });
+  const target = { action: { kind: 'remove' as const }, selection: { ids: ['abcde-1'] } };
+  renderInPage(<OpenButton label="Open" request={{ kind: 'bulk', target }} />);
+  await userEvent.click(screen.getByRole('button', { name: 'Open' }));
+  await userEvent.type(await screen.findByRole('textbox', { name: 'Reason' }), 'old{Enter}');
+  await screen.findByText('Restarting.');
+  const confirm = screen.getByRole('button', { name: 'Delete 1 job' });
+  expect(confirm.getAttribute('aria-disabled')).toBe('true');
+  await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
+  await waitFor(() => expect(confirm.getAttribute('aria-disabled')).toBe('false'));
+  await userEvent.click(confirm);
+  await waitFor(() => expect(start.mock.calls[1]?.[0].body).toMatchObject({ planId: 'p2', reason: 'old' }));
+});

@@ -80,10 +80,20 @@ interface PlanLoaderProps extends BulkDialogProps {
 function PlanLoader(props: PlanLoaderProps) {
   const [dialogId] = useState(() => ++lastDialogId);
   const plan = useQuery({ ...planQuery(props.target, dialogId), placeholderData: keepPreviousData });
-  if (plan.data !== undefined) {
-    return <PlannedForm {...props} response={plan.data} isOutdated={plan.isPlaceholderData} />;
+  // The form stays if a later count fails, so that it keeps what was typed.
+  const [response, setResponse] = useState(plan.data);
+  if (plan.data !== undefined && plan.data !== response) setResponse(plan.data);
+  const recount = () => void plan.refetch();
+  const failure = plan.error !== null && <ErrorView error={plan.error} onRetry={recount} />;
+  if (response !== undefined) {
+    return (
+      <>
+        {failure}
+        <PlannedForm {...props} response={response} isOutdated={plan.isFetching || plan.isError} onExpired={recount} />
+      </>
+    );
   }
-  if (plan.error !== null) return <ErrorView error={plan.error} onRetry={() => void plan.refetch()} />;
+  if (failure) return failure;
   return (
     <p role="status" className={form.description}>
       {bulkText.counting}
@@ -93,18 +103,19 @@ function PlanLoader(props: PlanLoaderProps) {
 
 interface PlannedFormProps extends PlanLoaderProps {
   readonly response: BulkPlanResponse;
-  /** The action has changed, and its plan is still being counted. */
+  /** The action has changed or the plan has expired, and there is no new plan yet. */
   readonly isOutdated: boolean;
+  readonly onExpired: () => void;
 }
 
-function PlannedForm({ request, target, response, isOutdated, onAction, onClose }: PlannedFormProps) {
+function PlannedForm({ request, target, response, isOutdated, onAction, onExpired, onClose }: PlannedFormProps) {
   const { act: action } = target;
   const { plan, planId } = response;
   const [reason, setReason] = useState('');
   const [chosenRate, setRate] = useState(String(RATE_DEFAULT));
   const rate = plan.eligible <= UNTHROTTLED_JOBS_MAX ? String(RATE_MAX) : chosenRate;
   const [typed, setTyped] = useState('');
-  const start = useStartOperation();
+  const start = useStartOperation(onExpired);
   const undoWindowMs = useQuery(metaQuery).data?.undoWindowMs;
   const removes = action.kind === 'remove';
   const mustType = removes && plan.eligible > REMOVE_UNTYPED_MAX;

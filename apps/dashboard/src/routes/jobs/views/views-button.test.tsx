@@ -53,9 +53,11 @@ it('keeps the time zone of a view, and gives the displayed one to a view that wa
   ]);
 });
 
-it('closes on Escape and restores focus', async () => {
+it('closes on Escape, restores focus and keeps the typed name', async () => {
   await openViews(view);
-  await userEvent.keyboard('{Escape}');
+  await userEvent.type(screen.getByRole('textbox'), 'half{Escape}');
   expect(screen.queryByRole('textbox')).toBeNull();
   expect(screen.getByRole('button', { name: 'Views' })).toBe(document.activeElement);
+  await userEvent.keyboard('{Enter}');
+  expect(screen.getByRole<HTMLInputElement>('textbox').value).toBe('half');
 });

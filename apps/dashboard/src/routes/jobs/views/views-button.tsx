@@ -15,6 +15,8 @@ export function ViewsButton({ view }: { readonly view: JobsView }) {
   const views = useSavedViews();
   const search = searchToSave(view);
   const current = views.find((saved) => saved.search === search);
+  // Outlives the popover, which a click outside closes.
+  const [name, setName] = useState('');
   return (
     <PopoverButton
       label={current === undefined ? jobsText.views : visibleText(current.name)}
@@ -31,7 +33,9 @@ export function ViewsButton({ view }: { readonly view: JobsView }) {
               ))}
             </ul>
           )}
-          {current === undefined && search !== '' && <SaveForm search={search} onSaved={close} />}
+          {current === undefined && search !== '' && (
+            <SaveForm search={search} name={name} onName={setName} onSaved={close} />
+          )}
         </>
       )}
     </PopoverButton>
@@ -63,12 +67,19 @@ function ViewLine({ saved, current, onOpen }: ViewLineProps) {
   );
 }
 
-function SaveForm({ search, onSaved }: { readonly search: string; readonly onSaved: () => void }) {
-  const [name, setName] = useState('');
+interface SaveFormProps {
+  readonly search: string;
+  readonly name: string;
+  readonly onName: (name: string) => void;
+  readonly onSaved: () => void;
+}
+
+function SaveForm({ search, name, onName, onSaved }: SaveFormProps) {
   const save = (event: FormEvent) => {
     event.preventDefault();
     if (name.trim() === '') return;
     saveView(name.trim(), search);
+    onName('');
     onSaved();
   };
   return (
@@ -79,7 +90,7 @@ function SaveForm({ search, onSaved }: { readonly search: string; readonly onSav
           value={name}
           maxLength={VIEW_NAME_MAX}
           autoComplete="off"
-          onChange={(event) => setName(event.target.value)}
+          onChange={(event) => onName(event.target.value)}
         />
       </label>
       <Button type="submit" size="small" disabled={name.trim() === ''}>
