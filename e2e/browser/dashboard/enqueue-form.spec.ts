@@ -80,7 +80,7 @@ test.describe(() => {
 
   test('an edited form survives a click outside and a lost response, and enqueues one job', async ({ page, app }) => {
     await page.route('**/api/v1/enqueue', (route) => route.fetch().then(() => route.abort()));
-    await page.goto(`${app.url}queue?name=reports`);
+    await page.goto(`${app.url}jobs`);
     await page.getByRole('button', { name: 'Enqueue job' }).click();
     const dialog = page.getByRole('dialog', { name: 'Enqueue a job' });
     const confirm = dialog.getByRole('button', { name: 'Enqueue', exact: true });
