@@ -1,6 +1,6 @@
 import type { AttentionItem } from '@holdfast/contract';
 import { expect, it } from 'vitest';
-import { describeHealth, type HealthFacts, typicalCommitMs } from './disk-health.js';
+import { describeHealth, type HealthFacts, slowdownOf, typicalCommitMs } from './disk-health.js';
 
 const LOG = { kind: 'log', segments: [{}], bytes: 2_000, diskFreeBytes: 74_200_000_000 };
 const DATABASE = { kind: 'postgres', segments: [], bytes: 2_000 };
@@ -31,6 +31,10 @@ it.each([
   [
     { health: { ...open, reopened: 1 }, warnings: [warning('reopened')] },
     'caution: The store has failed once since startup, and is working again: a commit takes about 4 ms, and 74.2 GB are free.',
+  ],
+  [
+    { slowdown: { count: 3, commitMs: 400 } },
+    'caution: The disk is available: a commit takes about 4 ms, and 74.2 GB are free. The latest 3 commits took about 400 ms.',
   ],
   [{ warnings: [warning('slowSync', 'warning')] }, 'caution: slowSync.'],
   [{ warnings: [warning('firingAlert', 'critical', { alertKind: 'lowDisk' })] }, 'danger: firingAlert.'],
@@ -63,9 +67,51 @@ it('leads with the worst problem of the disk, and keeps the other warnings', () 
   );
 });
 
-it('takes the typical commit from the last minute, and ignores one slow interval', () => {
-  const interval = (atMs: number, p50Ms: number) => ({ atMs, p50Ms, count: 1, p99Ms: p50Ms, maxMs: p50Ms });
-  const intervals = [interval(0, 700), interval(70_000, 3), interval(80_000, 10), interval(90_000, 900)];
-  expect(typicalCommitMs(intervals, 100_000)).toBe(10);
-  expect(typicalCommitMs(intervals, 200_000)).toBeUndefined();
+it.each([
+  [
+    'after a slow start',
+    [
+      [1, 400],
+      [1, 400],
+      [1, 400],
+      [4500, 2],
+      [4500, 3],
+    ],
+    3,
+    undefined,
+  ],
+  [
+    'that has just slowed down',
+    [
+      [4500, 2],
+      [4500, 2],
+      [2, 400],
+      [1, 900],
+    ],
+    2,
+    { count: 3, commitMs: 400 },
+  ],
+  [
+    'that is always slow',
+    [
+      [5, 200],
+      [5, 300],
+      [1, 400],
+    ],
+    300,
+    undefined,
+  ],
+  [
+    'with harmless jitter',
+    [
+      [4500, 1],
+      [1, 40],
+    ],
+    1,
+    undefined,
+  ],
+  ['without commits', [], undefined, undefined],
+])('weights the commits of a disk %s by their number', (_title, figures, typicalMs, slowdown) => {
+  const intervals = figures.map(([count, p50Ms]) => ({ count, p50Ms }));
+  expect([typicalCommitMs(intervals), slowdownOf(intervals, typicalMs)]).toEqual([typicalMs, slowdown]);
 });

@@ -9,8 +9,12 @@ const { health: text } = storageText;
 
 /** The period over which the rule `slowSync` judges a store. */
 export const RECENT_MS = 60_000;
+const SLOW_MS_MIN = 100;
+const SLOW_FACTOR = 5;
 /** The warnings that contradict "healthy", worst first. */
 const DISK_KINDS: readonly AttentionItem['kind'][] = ['lowDisk', 'slowSync', 'unsafeDirectory'];
+
+type Interval = Pick<LatencyPoint, 'count' | 'p50Ms'>;
 
 export interface HealthFacts {
   readonly health: StoreHealth;
@@ -20,6 +24,7 @@ export interface HealthFacts {
   readonly warnings?: readonly AttentionItem[] | undefined;
   /** How long a typical commit has taken recently. Absent if none was timed. */
   readonly commitMs?: number | undefined;
+  readonly slowdown?: { readonly count: number; readonly commitMs: number } | undefined;
 }
 
 export interface Statement {
@@ -49,10 +54,29 @@ export function describeHealth(facts: HealthFacts): [Statement, ...Statement[]] 
   return [worst ?? describeWorking(facts), ...others, ...rest.map((item) => describeWarning(item, report))];
 }
 
-/** The median of the recent intervals, which stays below the threshold for as long as most of them do. */
-export function typicalCommitMs(intervals: readonly LatencyPoint[], nowMs: number): number | undefined {
-  const recent = intervals.filter(({ atMs }) => nowMs - atMs <= RECENT_MS).map(({ p50Ms }) => p50Ms);
-  return recent.sort((one, other) => one - other)[Math.floor(recent.length / 2)];
+/** The median commit, as far as the medians of the intervals tell. */
+export function typicalCommitMs(intervals: readonly Interval[]): number | undefined {
+  let left = countOf(intervals) / 2;
+  for (const { p50Ms, count } of intervals.toSorted((one, other) => one.p50Ms - other.p50Ms)) {
+    left -= count;
+    if (left <= 0) return p50Ms;
+  }
+  return undefined;
+}
+
+/**
+ * The newest commits, if they were much slower than is typical. A slow disk makes so few that they barely move the median.
+ * @param intervals Oldest first.
+ */
+export function slowdownOf(intervals: readonly Interval[], typicalMs = Infinity): HealthFacts['slowdown'] {
+  const slowMs = Math.max(SLOW_MS_MIN, SLOW_FACTOR * typicalMs);
+  const slow = intervals.slice(intervals.findLastIndex(({ p50Ms }) => p50Ms < slowMs) + 1);
+  const commitMs = typicalCommitMs(slow);
+  return commitMs === undefined ? undefined : { count: countOf(slow), commitMs };
+}
+
+function countOf(intervals: readonly Interval[]): number {
+  return intervals.reduce((sum, { count }) => sum + count, 0);
 }
 
 function kindOf(item: AttentionItem): AttentionItem['kind'] {
@@ -79,7 +103,7 @@ function describeWarning(item: AttentionItem, report: StorageReport | undefined)
   return { tone, sentence: item.text, detail: details[item.kind] };
 }
 
-function describeWorking({ health, report, warnings, commitMs }: HealthFacts): Statement {
+function describeWorking({ health, report, warnings, commitMs, slowdown }: HealthFacts): Statement {
   if (report === undefined) return { tone: 'neutral', sentence: `${layoutText.storeHealth.open}.` };
   if (report.kind === 'memory') return { tone: 'neutral', sentence: text.memory(formatBytes(report.bytes)) };
   const isLog = report.segments.length > 0;
@@ -88,7 +112,9 @@ function describeWorking({ health, report, warnings, commitMs }: HealthFacts): S
   const untimed = isReadOnly ? text.readOnly : text.noCommits;
   const speed = commitMs === undefined ? untimed : text.speed(formatDuration(commitMs));
   const figures = [speed, describeSpace(report)].filter(Boolean).join(', and ');
-  if (health.reopened > 0) return { tone: 'caution', sentence: text.reopened(health.reopened, figures) };
+  const latest = slowdown === undefined ? '' : ` ${text.slowdown(slowdown.count, formatDuration(slowdown.commitMs))}`;
+  if (health.reopened > 0) return { tone: 'caution', sentence: text.reopened(health.reopened, figures) + latest };
+  if (slowdown !== undefined) return { tone: 'caution', sentence: text.available(subject, figures) + latest };
   return warnings === undefined || commitMs === undefined
     ? { tone: 'neutral', sentence: text.available(subject, figures) }
     : { tone: 'good', sentence: text.healthy(subject, figures) };

@@ -11,7 +11,7 @@ import { VisibleText } from '../../components/text/visible-text.js';
 import { visibleText } from '../../format/untrusted-text.js';
 import { useFreshness } from '../../live/freshness.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { describeHealth, RECENT_MS, type Statement, typicalCommitMs } from './disk-health.js';
+import { describeHealth, RECENT_MS, type Statement, slowdownOf, typicalCommitMs } from './disk-health.js';
 import styles from './storage.module.css';
 import { storageText } from './storage-text.js';
 
@@ -31,12 +31,18 @@ export function HealthSummary({ health, response }: HealthSummaryProps) {
   if (health.status === 'open' && !(attention.isFetched && (sampled.isFetched || !isDatabase))) {
     return <Skeleton rows={1} label={storageText.loading} />;
   }
-  const measured = response && typicalCommitMs(response.metrics.syncLatency, response.serverTimeMs);
+  const measured = response?.metrics.syncLatency.filter(({ atMs }) => response.serverTimeMs - atMs <= RECENT_MS) ?? [];
+  // Data that could not be refreshed says nothing about the present.
+  const samples = sampled.isError ? undefined : sampled.data;
+  const warnings = attention.isError ? undefined : attention.data?.items;
+  const commitMs = typicalCommitMs(measured) ?? samples?.totals.sync?.p50Ms;
+  const intervals = samples?.points.flatMap((point) => point?.sync ?? []) ?? measured;
   const [lead, ...others] = describeHealth({
     health,
     report: response?.report,
-    warnings: attention.data?.items.filter((item) => !hasOwnBanner(item, health, response)),
-    commitMs: measured ?? sampled.data?.totals.sync?.p50Ms,
+    warnings: warnings?.filter((item) => !hasOwnBanner(item, health, response)),
+    commitMs,
+    slowdown: slowdownOf(intervals, commitMs),
   });
   return (
     <>

@@ -30,6 +30,8 @@ export const storageText = {
     reopened: (times: number, figures: string) =>
       `The store has failed ${times === 1 ? 'once' : `${formatCount(times)} times`} since startup, and is working again: ${figures}.`,
     speed: (duration: string) => `a commit takes about ${duration}`,
+    slowdown: (count: number, duration: string) =>
+      `The latest ${count === 1 ? 'commit' : `${formatCount(count)} commits`} took about ${duration}.`,
     noCommits: 'no commit was timed in the last minute',
     readOnly: 'this read-only view cannot time commits',
     free: (size: string) => `${size} are free`,
