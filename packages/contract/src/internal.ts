@@ -10,7 +10,14 @@ export { mustBe, oneOf, unknownOption } from './messages.js';
 export type { RetryFindings } from './rest/steps.js';
 export { endReasonText, retryLimitOf } from './retry-limits.js';
 export { type BackgroundTask, BackgroundTasks, backgroundTasksOf } from './rules/background/background-tasks.js';
-export { HEARTBEAT_NAMESPACES, HEARTBEATS, isAlive, isRenewed } from './rules/background/heartbeats.js';
+export {
+  HEARTBEAT_NAMESPACES,
+  HEARTBEATS,
+  isAlive,
+  isRenewed,
+  lastPresenceMs,
+  PRESENCES,
+} from './rules/background/heartbeats.js';
 export { publishedFailures, publishFailures } from './rules/background/published-failures.js';
 export { backoffDetail } from './rules/backoff.js';
 export { promiseApi, usesCallbacks } from './rules/callback-api.js';

@@ -23,6 +23,11 @@ export interface ErrorDetails {
   readonly chunkSize?: number;
   /** When the first of the job's failures in a row occurred. Present if the job has `retryForMs` and is retried. */
   readonly failingSinceMs?: number;
+  /**
+   * With the origin `leaseExpired` or `processEnded`: the worker's last sign of life. The attempt ends when the store
+   * notices the loss, which can be much later.
+   */
+  readonly lastSeenAtMs?: number;
   /** Why the job was not retried. Present on the error that made it dead. */
   readonly endedBy?: EndReason;
   /** With `retryForMs`, `expiry` or `nextTick`: the time by which a retry had to start. */

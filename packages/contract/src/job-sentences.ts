@@ -24,7 +24,7 @@ export function endText(error: ErrorDetails, limit: RetryLimit | undefined, time
 
 /** One sentence for each of an error's other details. */
 export function detailTexts(error: ErrorDetails, timeText: TimeText): string[] {
-  const { steps = [], chunkSize, failingSinceMs } = error;
+  const { steps = [], chunkSize, failingSinceMs, lastSeenAtMs } = error;
   const codes = listedCodes(errorCodesOf(error));
   const path = steps.map((step) => JSON.stringify(step)).reverse();
   return [
@@ -33,5 +33,6 @@ export function detailTexts(error: ErrorDetails, timeText: TimeText): string[] {
     chunkSize !== undefined &&
       `The whole chunk of ${chunkSize} jobs failed with this error, so another job may have caused it.`,
     failingSinceMs !== undefined && `Failing since ${timeText(failingSinceMs)}.`,
+    lastSeenAtMs !== undefined && `Its worker was last seen at ${timeText(lastSeenAtMs)}.`,
   ].filter((text) => text !== false);
 }

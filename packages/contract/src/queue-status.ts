@@ -76,7 +76,10 @@ export interface LeaseExpiry {
   readonly name: string;
   readonly worker: WorkerName;
   readonly attempt: number;
+  /** When the store noticed the loss and ended the attempt. */
   readonly atMs: number;
+  /** The worker's last sign of life. Absent if release 0.5.0 or an earlier one ended the lease. */
+  readonly lastSeenAtMs?: number;
   /** How long after its deadline the store expired the lease. */
   readonly lateMs: number;
   readonly then: 'scheduled' | 'dead';

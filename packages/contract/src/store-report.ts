@@ -151,7 +151,7 @@ export interface DiskReserveReport {
 
 /** Describes where a store keeps its data, and how much space that takes. */
 export interface StorageReport {
-  /** The last 1,000 leases that ended with their process since a log was opened. Absent if there are none. */
+  /** The last 1,000 leases of a log that ended with their process, oldest first. Absent if there are none. */
   readonly interruptedLeases?: readonly LeaseExpiry[];
   /** Present in a read-only view of a log that no process has open. */
   readonly isUnowned?: true;

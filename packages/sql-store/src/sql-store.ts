@@ -330,7 +330,7 @@ export class SqlStore<Transaction> implements JobStore<Transaction> {
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
-    return this.#read(() => this.#runtime.reader.leaseExpiries(this.#runtime.reports.baseline));
+    return this.#read(() => this.#runtime.reader.leaseExpiries());
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {

@@ -395,7 +395,6 @@ export interface AffectedRow extends NoticeFlag {
 
 export interface MetaRow {
   readonly store_id: string;
-  readonly last_expiry: number;
   readonly is_new: boolean;
   readonly at_ms: number;
   /** Identifies the database server, for dialects whose snapshots are only valid on one server. */

@@ -6,7 +6,7 @@ import type { SessionConnection } from './connection/session-link.js';
 import { SqlStore } from './sql-store.js';
 import type { MetaRow, Queries, SqlDatabase } from './statements.js';
 
-const META: MetaRow = { store_id: '0'.repeat(32), last_expiry: 0, at_ms: 1_700_000_000_000, is_new: false };
+const META: MetaRow = { store_id: '0'.repeat(32), at_ms: 1_700_000_000_000, is_new: false };
 const SHUTDOWN_STEPS = ['session ended', 'pool ended'];
 
 beforeEach(() => {

@@ -51,7 +51,7 @@ function describe(event: HistoryEvent): Description {
       };
     case 'leaseExpired':
     case 'leaseInterrupted':
-      return { kind: 'failure', title: `The lease of job ${event.id} expired`, detail: event.worker };
+      return { kind: 'failure', title: `The lease of job ${event.id} was lost`, detail: event.worker };
     case 'alert': {
       const { firedAtMs, clearedAtMs } = event.alert;
       const detail =

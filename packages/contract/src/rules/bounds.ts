@@ -67,6 +67,7 @@ export const STORE_LIMITS = {
   workerSeenMs: 600_000,
   workersMax: 1000,
   leaseExpiriesKept: 200,
+  interruptedLeasesKept: 1000,
   /** Events buffered for subscribers that fall behind or reconnect. */
   eventsKept: 4096,
   entryNamespaceBytesMax: 100,

@@ -10,7 +10,7 @@ import type {
 import { compareKeys, histogramPercentile } from '@holdfast/contract/internal';
 import { chunksOf } from '../runtime/chunks.js';
 import { toHistogram } from './distribution.js';
-import { readLeaseExpiries } from './incidents/incident-table.js';
+import { lostAtMs, readLeaseExpiries } from './incidents/incident-table.js';
 import { type HistorySource, type Intervals, readIntervals } from './read-intervals.js';
 import { SHORT_INTERVAL_MS, splitMinute } from './short-intervals.js';
 import {
@@ -48,10 +48,11 @@ export async function readHistory(
   const points = slots.map((slot) => slot && pointOf(slot));
   const { backlog: _backlog, ...totals } = pointOf(total);
   const period = { fromMs, toMs: fromMs + slots.length * stepMs - 1 };
-  const interrupted = (await readLeaseExpiries(source.store, period, 'leaseInterrupted')).filter(
-    ({ queue }) => series === ALL || queue === series,
-  );
-  for (const { atMs } of interrupted) {
+  const interrupted = (await readLeaseExpiries(source.store, period, 'leaseInterrupted'))
+    .filter(({ queue }) => series === ALL || queue === series)
+    .map(lostAtMs)
+    .filter((atMs) => atMs >= fromMs);
+  for (const atMs of interrupted) {
     const index = Math.floor((atMs - fromMs) / stepMs);
     const point = points[index] ?? pointOf(newSlot());
     points[index] = { ...point, interruptedLeases: (point.interruptedLeases ?? 0) + 1 };

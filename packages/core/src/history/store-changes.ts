@@ -2,7 +2,7 @@
 import type { JobStore, QueueSummary } from '@holdfast/contract';
 import { isInternalQueue } from '@holdfast/contract/internal';
 import { gainOf } from './distribution.js';
-import { type Cursor, START } from './history-table.js';
+import type { Cursor } from './history-table.js';
 import { ALL, addFigures, Changes, floorTo, MINUTE_MS, QUEUES_MAX, THROUGHPUT } from './slots.js';
 
 /** How far back counts can still grow. A transaction's jobs are counted at their time, but only once it commits. */
@@ -42,7 +42,7 @@ export async function readStoreChanges(store: JobStore, cursor: Cursor, nowMs: n
     .filter(([, minutes]) => minutes.length > 0);
   const syncs = await addSyncs(store, cursor, changes, keepFromMs);
   const isNewEpoch = syncs.epoch !== cursor.syncs.epoch;
-  const expiries = await addExpiries(store, isNewEpoch ? START.expiries : cursor.expiries, changes);
+  const expiries = await addExpiries(store, isNewEpoch ? { ...cursor.expiries, count: 0 } : cursor.expiries, changes);
   isActive ||= isNewEpoch;
   return { changes, next: { ...cursor, atMs: nowMs, throughput, expiries, syncs }, isActive, queues };
 }
@@ -98,11 +98,14 @@ async function addExpiries(store: JobStore, seen: Cursor['expiries'], changes: C
   if (added[0] === undefined) return seen;
   const { totals, earlierLeaseExpiries = 0 } = await store.metrics();
   const count = earlierLeaseExpiries + totals.leaseExpiries;
-  const gain = count < seen.count ? added.length : Math.min(count - seen.count, totals.leaseExpiries);
-  for (const [index, { queue, atMs, then }] of added.entries()) {
+  // A log counts from 0 after it opens, but also lists the expiries that its previous owner left unrecorded.
+  const isCounted = seen.count > 0 && count >= seen.count;
+  const gain = isCounted ? count - seen.count : Math.max(added.length, totals.leaseExpiries);
+  for (const [index, { queue, atMs, lastSeenAtMs = atMs, then }] of added.entries()) {
     const share = Math.ceil((gain - index) / added.length);
     for (const series of isInternalQueue(queue) ? [] : [ALL, queue]) {
-      addFigures(changes.slot(atMs, series), { leaseExpiries: share, dead: then === 'dead' ? share : 0 });
+      addFigures(changes.slot(lastSeenAtMs, series), { leaseExpiries: share });
+      if (then === 'dead') addFigures(changes.slot(atMs, series), { dead: share });
     }
   }
   return { latest: { id: added[0].id, atMs: added[0].atMs }, count };

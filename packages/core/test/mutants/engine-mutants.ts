@@ -85,7 +85,7 @@ export const ENGINE_MUTANTS: readonly Mutant[] = [
     name: 'end-of-process-uncounted',
     mistake: 'An attempt interrupted by a crash is not counted.',
     file: 'packages/core/src/log-store/engine/recovery/recovery-report.ts',
-    text: 'settling.interruptAll(OWNER);',
+    text: 'settling.interruptAll(OWNER, lastSignOfLifeMs(parts, open));',
     replacement: '(settling.releaseAll(OWNER), { retried: 1, dead: 0 });',
     caughtBy: {
       file: 'packages/core/src/log-store/engine/leases/lease-expiry.test.ts',

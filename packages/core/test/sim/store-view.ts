@@ -1,5 +1,14 @@
 import { basename, dirname } from 'node:path';
-import type { Entry, JobDetail, JobRow, JobState, QueuePause, RecoveryReport, SegmentReport } from '@holdfast/contract';
+import type {
+  Entry,
+  JobDetail,
+  JobRow,
+  JobState,
+  LeaseExpiry,
+  QueuePause,
+  RecoveryReport,
+  SegmentReport,
+} from '@holdfast/contract';
 import { processEndedError } from '@holdfast/contract/internal';
 import { readEntries } from '../../src/log-store/engine/entries/entry-page.js';
 import type { LogEngine } from '../../src/log-store/engine/log-engine.js';
@@ -23,6 +32,9 @@ export interface StoreView {
   readonly jobs: ReadonlyMap<number, ViewedJob>;
   readonly pauses: ReadonlyMap<string, QueuePause>;
   readonly commits: FoundEntries;
+  readonly lostLeases: readonly LeaseExpiry[];
+  /** Whether no lost lease can be missing, because no segment has been retired and the lists are short. */
+  readonly listsAllLost: boolean;
   /** The last commit that the open found, excluding those that it wrote itself. */
   readonly foundSeq: number;
   readonly recovery: RecoveryReport['kind'];
@@ -40,7 +52,7 @@ const COARSE_STATE: Record<JobState, CoarseState> = {
   cancelled: 'cancelled',
 };
 
-const PROCESS_ENDED = processEndedError('').class;
+const PROCESS_ENDED = processEndedError('', 0).class;
 
 /** Reads an engine's current contents. Right after an open, these are the recovered contents. */
 export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
@@ -54,12 +66,23 @@ export function viewStore(engine: LogEngine, disk: SimDisk): StoreView {
   // Omit timed pauses, whose visibility depends on the clock.
   const endless = [...pauses].filter(([, { untilMs }]) => untilMs === undefined);
   const lines = [...jobs.values()].sort((one, other) => one.id - other.id).map(lineOf);
-  const { segments, recovery } = engine.storage();
+  const { segments, recovery, interruptedLeases = [] } = engine.storage();
+  const lostLeases = [...engine.leaseExpiries(), ...interruptedLeases];
+  const lost = { lostLeases, listsAllLost: segments[0]?.number === 1 && lostLeases.length < 200 };
   const foundSeq = foundBy(segments, recovery.epoch, disk);
   const committed = [...jobs.values()].filter(({ queue, state }) => queue === COMMIT_QUEUE && state === 'waiting');
   const commits = { entries: entriesOf(engine), jobIds: committed.map(({ id }) => formatId(engine.storeTag, id)) };
   const text = [...lines, JSON.stringify(endless), JSON.stringify(commits.entries)].join('\n');
-  return { jobs, pauses, commits, foundSeq, recovery: recovery.kind, isTorn: recovery.tornTail !== undefined, text };
+  return {
+    jobs,
+    pauses,
+    commits,
+    ...lost,
+    foundSeq,
+    recovery: recovery.kind,
+    isTorn: recovery.tornTail !== undefined,
+    text,
+  };
 }
 
 /** Bypasses `engine.entries`, which needs a turn, and a turn may write to the disk. */

@@ -161,8 +161,8 @@ function nextOf({ job_expires_in_ms, due_in_ms, lease_ends_in_ms }: DueWorkRow):
   return Math.min(...next.map(Number));
 }
 
-function endOf({ number, token, worker, lease_ms, late_ms, attempts, attempt_limit }: OverdueRow): FailedLease {
-  const expired = leaseExpiredError(worker, lease_ms, late_ms);
+function endOf({ number, token, worker, lease_ms, late_ms, at_ms, attempts, attempt_limit }: OverdueRow): FailedLease {
+  const expired = leaseExpiredError(worker, lease_ms, late_ms, at_ms);
   const error = errorColumns(attempt_limit !== null && attempts >= attempt_limit ? ofLastAttempt(expired) : expired);
   return { number, token, ending: 'backoff', retry_ms: 0, late_ms, ...error };
 }

@@ -87,6 +87,7 @@ export interface OverdueRow extends LeaseKey {
   /** Whether the job holds a dedupe key. */
   readonly keyed: boolean | 0 | 1;
   readonly lease_ms: number;
+  readonly at_ms: number;
   readonly late_ms: number;
   readonly attempts: number;
   readonly attempt_limit: number | null;

@@ -39,7 +39,7 @@ export interface QueryStatements {
   /** All jobs in scope, oldest first. */
   numbers: StatementSignature<[scope: JobScope & { readonly state: JobState }], { readonly number: number }>;
   leases: StatementSignature<[limit: number], StoredLeaseRow>;
-  leaseExpiries: StatementSignature<[after: number, limit: number], ExpiryRow>;
+  leaseExpiries: StatementSignature<[limit: number], ExpiryRow>;
   /** Summaries of the named queues, or of all if `names` is null. */
   queues: StatementSignature<[names: readonly string[] | null], QueueRow>;
   /** Groups the `limit` earliest of the scheduled jobs that have been due for `lateMs` by their queue. */

@@ -34,12 +34,6 @@ const OVERDUE_MS = 10_000;
 /** Keeps a count from slowing the release of a burst. A view releases no jobs, so it counts all of them. */
 const OVERDUE_COUNTED_MAX = 1000;
 
-export interface Baseline {
-  /** The id of the last lease expiry before the store was opened. */
-  readonly lastExpiry: number;
-  readonly totals: StoreMetrics['totals'];
-}
-
 /** Runs the store's read-only queries. */
 export class StoreReader {
   readonly browser: JobBrowser;
@@ -151,8 +145,8 @@ export class StoreReader {
     return rows.map((row) => this.#rows.lease(row));
   }
 
-  async leaseExpiries(baseline: Baseline): Promise<LeaseExpiry[]> {
-    const rows = await this.#database.run('leaseExpiries', [baseline.lastExpiry, LIMITS.leaseExpiriesKept]);
+  async leaseExpiries(): Promise<LeaseExpiry[]> {
+    const rows = await this.#database.run('leaseExpiries', [LIMITS.leaseExpiriesKept]);
     return rows.map((row) => this.#rows.expiry(row));
   }
 

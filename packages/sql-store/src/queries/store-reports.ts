@@ -1,7 +1,7 @@
 import type { RecoveryReport, StorageReport, StoreMetrics } from '@holdfast/contract';
 import type { MetaRow } from '../statements.js';
 import type { SqlStoreParts } from '../store-parts.js';
-import { type Baseline, type StoreReader, storageFigures } from './store-reader.js';
+import { type StoreReader, storageFigures } from './store-reader.js';
 
 type ReportedStore = Pick<SqlStoreParts<unknown>, 'database' | 'kind' | 'location'>;
 
@@ -9,7 +9,7 @@ type ReportedStore = Pick<SqlStoreParts<unknown>, 'database' | 'kind' | 'locatio
 interface Opening {
   readonly meta: MetaRow;
   readonly processId: number;
-  readonly totals: Baseline['totals'];
+  readonly totals: StoreMetrics['totals'];
   /** The number of processes that had ended without closing the store. */
   readonly lostProcesses: number;
   readonly tookMs: number;
@@ -17,13 +17,11 @@ interface Opening {
 
 /** The reports that are relative to this process's open. */
 export class StoreReports {
-  readonly baseline: Baseline;
   readonly #store: ReportedStore;
   readonly #reader: StoreReader;
   readonly #opening: Opening;
 
   constructor(store: ReportedStore, reader: StoreReader, opening: Opening) {
-    this.baseline = { lastExpiry: opening.meta.last_expiry, totals: opening.totals };
     this.#store = store;
     this.#reader = reader;
     this.#opening = opening;
@@ -33,10 +31,10 @@ export class StoreReports {
     const now = await this.#reader.totals();
     const since = Object.entries(now).map(([name, count]) => [
       name,
-      count - this.baseline.totals[name as keyof typeof now],
+      count - this.#opening.totals[name as keyof typeof now],
     ]);
     const totals = Object.fromEntries(since) as StoreMetrics['totals'];
-    const earlierLeaseExpiries = this.baseline.totals.leaseExpiries;
+    const earlierLeaseExpiries = this.#opening.totals.leaseExpiries;
     return { stepMs: 10_000, syncLatency: [], commits: [], totals, earlierLeaseExpiries, engineStallMsMax: 0 };
   }
 

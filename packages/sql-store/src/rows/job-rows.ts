@@ -122,6 +122,8 @@ export interface ExpiryRow {
   readonly attempt: number;
   readonly at_ms: number;
   readonly late_ms: number;
+  /** Null if release 0.5.0 ended the lease. */
+  readonly renewed_at_ms: number | null;
   readonly then_state: LeaseExpiry['then'];
 }
 
@@ -216,9 +218,9 @@ export class RowReader {
 
   expiry(row: ExpiryRow): LeaseExpiry {
     const { number, queue, name, worker, attempt, at_ms, late_ms, then_state } = row;
-    const texts = { queue: queue, name: name, worker: worker };
+    const times = { atMs: at_ms, ...given('lastSeenAtMs', row.renewed_at_ms, same), lateMs: late_ms };
     // biome-ignore lint/suspicious/noThenProperty: a field of the store contract, never awaited
-    return { id: this.#jobIds.id(number), ...texts, attempt, atMs: at_ms, lateMs: late_ms, then: then_state };
+    return { id: this.#jobIds.id(number), queue, name, worker, attempt, ...times, then: then_state };
   }
 }
 

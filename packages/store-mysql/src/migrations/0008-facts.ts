@@ -12,6 +12,7 @@ export const FACTS: readonly string[] = [
   `alter table hf.queue_count add column running_totals text, add column evicted_dead bigint not null default 0,
   add column evicted_dead_at_ms bigint`,
   'alter table hf.attempt add column error_details text',
+  'alter table hf.lease_expiry add column renewed_at_ms bigint',
   'alter table hf.limit_scope add column held_at_ms bigint not null default 0',
   `alter table hf.key_check add column number bigint, add column token bigint, add column called_at_ms bigint,
   add column correction mediumtext`,

@@ -413,10 +413,10 @@ export const leases: Statement<'leases'> = {
 
 export const leaseExpiries: Statement<'leaseExpiries'> = {
   scope: 'autocommit',
-  run(db, [after, limit]) {
+  run(db, [limit]) {
     return db.rows<ExpiryRow>(sql`
-      select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
+      select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.renewed_at_ms, x.then_state
       from hf.lease_expiry x join hf.queue q on q.id = x.queue_id
-      where x.id > ${after} order by x.id desc limit ${new SqlText(String(limit))}`);
+      order by x.id desc limit ${new SqlText(String(limit))}`);
   },
 };

@@ -58,13 +58,10 @@ interface StoredMetaRow {
   readonly store_id: string;
   readonly opened: number;
   readonly at_ms: number;
-  readonly last_expiry: number;
 }
 
 function selectMeta({ now }: StatementContext): SqlText {
-  return sql`
-    select m.store_id, m.opened, ${now} as at_ms,
-      (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry from hf.meta m`;
+  return sql`select m.store_id, m.opened, ${now} as at_ms from hf.meta m`;
 }
 
 export const readMeta: Statement<'readMeta'> = {
@@ -86,8 +83,8 @@ export const meta: Statement<'meta'> = {
     if (row === undefined) return [];
     if (row.opened === 0) await db.rows(sql`update hf.meta set opened = 1`);
     await recordFirstIncarnation(db);
-    const { store_id, last_expiry, at_ms } = row;
-    return [{ store_id, last_expiry, at_ms, is_new: row.opened === 0 }];
+    const { store_id, at_ms } = row;
+    return [{ store_id, at_ms, is_new: row.opened === 0 }];
   },
 };
 

@@ -230,7 +230,7 @@ async function recordFailures(
     };
   });
   if (outcome !== 'leaseExpired') return;
-  const expiries = failures.map(({ number, queue_id, name, worker, attempts, state, item }) => ({
+  const expiries = failures.map(({ number, queue_id, name, worker, attempts, lease_ms, deadline_ms, state, item }) => ({
     number,
     queue_id,
     name,
@@ -238,6 +238,7 @@ async function recordFailures(
     attempt: attempts,
     at_ms: atMs,
     late_ms: item.late_ms,
+    renewed_at_ms: deadline_ms - lease_ms,
     then_state: state,
   }));
   await insertRows(db, 'hf.lease_expiry', expiries);

@@ -92,12 +92,14 @@ export const overdueLeases: Statement<'overdueLeases'> = {
       left join hf.job j force index (primary) on j.number = l.number order by l.deadline_ms, l.token`);
     if (found.length === 0) return [];
     const tokens = found.map(({ token }) => token);
-    const rows = await db.rows<Omit<OverdueRow, 'attempts' | 'attempt_limit'>>(sql`
+    const rows = await db.rows<Omit<OverdueRow, 'attempts' | 'attempt_limit' | 'at_ms'>>(sql`
       select l.number, l.token, l.worker, l.keyed, l.lease_ms, ${atMs} - l.deadline_ms as late_ms
       from hf.lease l force index (primary)
       where l.token in (${tokens}) and l.deadline_ms <= ${atMs} order by l.token for update skip locked`);
     const locked = new Map(rows.map((row) => [row.token, row]));
-    return found.filter(({ token }) => locked.has(token)).map((lease) => ({ ...locked.get(lease.token)!, ...lease }));
+    return found
+      .filter(({ token }) => locked.has(token))
+      .map((lease) => ({ ...locked.get(lease.token)!, ...lease, at_ms: atMs }));
   },
 };
 

@@ -176,6 +176,7 @@ alter table hf.job add column meta_of_ms int8, add column levels int2, add colum
 alter table hf.queue_count add column running_totals text, add column evicted_dead int8 not null default 0,
   add column evicted_dead_at_ms int8;
 alter table hf.attempt add column error_details text;
+alter table hf.lease_expiry add column renewed_at_ms int8;
 alter table hf.limit_scope add column held_at_ms int8 not null default 0;
 alter table hf.key_check add column number int8, add column token int8, add column called_at_ms int8,
   add column correction text;

@@ -356,7 +356,7 @@ from (select * from hf.lease order by deadline_ms, token limit $1) l ${jobOf('l'
 left ${lookUp('hf.note', 'n', 'number = l.number and token = l.token')} cross join moment m
 order by l.deadline_ms, l.token`;
 
-/** The latest $2 lease expiries with an id above $1. */
+/** The latest $1 lease expiries. */
 export const LEASE_EXPIRIES = `
-select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.then_state
-from hf.lease_expiry x join hf.queue q on q.id = x.queue_id where x.id > $1 order by x.id desc limit $2`;
+select x.number, q.name as queue, x.name, x.worker, x.attempt, x.at_ms, x.late_ms, x.renewed_at_ms, x.then_state
+from hf.lease_expiry x join hf.queue q on q.id = x.queue_id order by x.id desc limit $1`;

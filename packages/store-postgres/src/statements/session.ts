@@ -26,8 +26,7 @@ export const LEAD = `select pg_try_advisory_lock(${LEADER_LOCK}) as leads`;
 export const NOTIFY = 'select pg_notify($1, $2)';
 export const CLOSED = 'delete from hf.process where id = $1';
 
-const META_COLUMNS =
-  'store_id, cluster, (select coalesce(max(id), 0) from hf.lease_expiry) as last_expiry, hf.now_ms() as at_ms';
+const META_COLUMNS = 'store_id, cluster, hf.now_ms() as at_ms';
 
 /** Only the first process to open the store gets `is_new`. */
 export const META = `

@@ -137,8 +137,8 @@ ${appendLedger('judged', {
   cancelled: "count(*) filter (where x.state = 'cancelled')",
 })},
 expiries as (
-  insert into hf.lease_expiry (number, queue_id, name, worker, attempt, at_ms, late_ms, then_state)
-  select number, queue_id, name, worker, attempts, at_ms, late_ms, state from judged
+  insert into hf.lease_expiry (number, queue_id, name, worker, attempt, at_ms, late_ms, renewed_at_ms, then_state)
+  select number, queue_id, name, worker, attempts, at_ms, late_ms, deadline_ms - lease_ms, state from judged
   where $6 = 'leaseExpired' order by ord),
 said as (
   select *, 0 as part from judged where $6 = 'leaseExpired' union all select *, 1 as part from judged),

@@ -50,7 +50,7 @@ export const ENDING_OVERDUE = "'hf.lease'::regclass::oid::int4, 0";
 
 /** Locks a batch of overdue leases, which the same transaction then ends. */
 export const OVERDUE_LEASES = `
-select l.number, l.token, l.worker, l.keyed, l.lease_ms, m.at_ms - l.deadline_ms as late_ms, l.attempts,
+select l.number, l.token, l.worker, l.keyed, l.lease_ms, m.at_ms, m.at_ms - l.deadline_ms as late_ms, l.attempts,
   (select ${ATTEMPT_LIMIT} from hf.job j where j.queue_id = l.queue_id and j.number = l.number) as attempt_limit
 from hf.lease l cross join (select hf.now_ms() as at_ms, pg_advisory_xact_lock_shared(${ENDING_OVERDUE})) m
 where l.deadline_ms <= m.at_ms order by l.deadline_ms, l.token limit ${BATCH_ROWS} for update of l skip locked`;

@@ -134,19 +134,19 @@ export class StoreDriver {
   async readState(): Promise<unknown> {
     const { store } = this;
     const comparable = (queues: QueueSummary[]) => (this.#tolerances.compacts ? survivingCompaction(queues) : queues);
-    const [jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, { totals }, details, keys] = await Promise.all(
-      [
-        store.browse({}, { limit: 200 }),
-        store.deadGroups({}, { limit: 200 }),
-        store.queues().then(comparable),
-        store.queues(['b', 'none', 'b']).then(comparable),
-        store.leases(100).then(sortedByJob),
-        store.leaseExpiries().then(sortedByJob),
-        store.metrics(),
-        Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
-        Promise.all(['a', 'b'].map(async (queue) => ({ id: await store.keyHolder(queue, 'k') }))),
-      ],
-    );
+    const [jobs, deadGroups, queues, namedQueues, leases, expiries, { totals }, details, keys] = await Promise.all([
+      store.browse({}, { limit: 200 }),
+      store.deadGroups({}, { limit: 200 }),
+      store.queues().then(comparable),
+      store.queues(['b', 'none', 'b']).then(comparable),
+      store.leases(100).then(sortedByJob),
+      store.leaseExpiries(),
+      store.metrics(),
+      Promise.all(this.#ids.slice(-DETAILED_JOBS).map((id) => store.job(id))),
+      Promise.all(['a', 'b'].map(async (queue) => ({ id: await store.keyHolder(queue, 'k') }))),
+    ]);
+    // A log that was reopened cannot know the lateness of an extended lease, or the expiries in retired segments.
+    const leaseExpiries = sortedByJob(expiries.slice(0, totals.leaseExpiries));
     return { jobs, deadGroups, queues, namedQueues, leases, leaseExpiries, totals, details, keys };
   }
 

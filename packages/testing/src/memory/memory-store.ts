@@ -324,7 +324,7 @@ export class MemoryStore implements JobStore {
   }
 
   async leaseExpiries(): Promise<LeaseExpiry[]> {
-    return this.#openRun().read(() => this.#run.expiries.toReversed());
+    return this.#openRun().read(() => this.#table.leaseExpiries.toReversed());
   }
 
   events(request: EventsRequest = {}): AsyncIterable<StoreEvent> {

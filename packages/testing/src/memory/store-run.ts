@@ -2,7 +2,6 @@ import type {
   Clock,
   ExtendItem,
   LeasedJob,
-  LeaseExpiry,
   RecoveryReport,
   SettleResult,
   TimerHandle,
@@ -28,8 +27,6 @@ const OVERDUE: Instant = { wallMs: Number.NEGATIVE_INFINITY, monotonicMs: Number
 
 /** The state of the store between one open and close: waiting claims, lease expiry and the timer that drives both. */
 export class StoreRun {
-  /** The most recent lease expiries, oldest first. */
-  expiries: LeaseExpiry[] = [];
   readonly recovery: RecoveryReport;
   readonly events: EventFeed;
   readonly ends: EndWaits;
@@ -193,20 +190,24 @@ export class StoreRun {
       const { queue, name } = job.shape;
       const lateMs = instant.monotonicMs - deadlineMs;
       this.#table.emit({ kind: 'leaseExpired', ...eventFields(job), attempt: attempts, worker });
-      endAttempt(this.#table, job, 'leaseExpired', leaseExpiredError(worker, leaseMs, lateMs), 'backoff', instant);
+      const error = leaseExpiredError(worker, leaseMs, lateMs, instant.wallMs);
+      endAttempt(this.#table, job, 'leaseExpired', error, 'backoff', instant);
       this.#table.totals.leaseExpiries++;
       const then = job.state === 'dead' ? 'dead' : 'scheduled';
-      this.expiries.push({ id, queue, name, worker, attempt: attempts, atMs: instant.wallMs, lateMs, then });
+      const times = { atMs: instant.wallMs, lastSeenAtMs: error.lastSeenAtMs, lateMs };
+      this.#table.leaseExpiries.push({ id, queue, name, worker, attempt: attempts, ...times, then });
     }
-    this.expiries = this.expiries.slice(-STORE_LIMITS.leaseExpiriesKept);
+    this.#table.leaseExpiries = this.#table.leaseExpiries.slice(-STORE_LIMITS.leaseExpiriesKept);
     return overdue.length;
   }
 
   #failInterruptedLeases(instant: Instant): RecoveryReport['leasesEnded'] {
     const ended = { retried: 0, dead: 0 };
-    for (const job of this.#table.leasedInOrder()) {
-      if (outlivesProcess(job.lease.worker)) continue;
-      endAttempt(this.#table, job, 'processEnded', processEndedError(job.lease.worker), 'backoff', instant);
+    const jobs = this.#table.leasedInOrder().filter(({ lease }) => !outlivesProcess(lease.worker));
+    const claimedAtMs = jobs.reduce((latest, { lease }) => Math.max(latest, lease.leasedAtMs), 0);
+    for (const job of jobs) {
+      const error = processEndedError(job.lease.worker, Math.min(claimedAtMs, instant.wallMs));
+      endAttempt(this.#table, job, 'processEnded', error, 'backoff', instant);
       if (job.state === 'dead') ended.dead++;
       else ended.retried++;
     }

@@ -29,6 +29,14 @@ export const HEARTBEAT_NAMESPACES = {
   incidents: `${HISTORY_NAMESPACE}.incidents`,
 } as const;
 
+/** Each process that records the history keeps one such entry, whose JSON has the time of its renewal in `seenAtMs`. */
+export const PRESENCES = { namespace: HEARTBEAT_NAMESPACES.incidents, prefix: 'presence/' } as const;
+
+/** The latest time at which the process of any of these entries was running, or 0. */
+export function lastPresenceMs(presences: readonly Entry[]): number {
+  return Math.max(0, ...presences.map(({ value }) => (JSON.parse(value) as { seenAtMs: number }).seenAtMs));
+}
+
 interface Heartbeat {
   readonly timeoutMs: number;
 }

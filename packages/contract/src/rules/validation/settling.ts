@@ -66,10 +66,15 @@ const DETAIL_CHECKS = new Map<string, (value: unknown) => boolean>([
   ['status', Number.isInteger],
   ['steps', (steps) => Array.isArray(steps) && steps.every((step) => typeof step === 'string')],
   ['chunkSize', Number.isInteger],
-  ['failingSinceMs', (ms) => typeof ms === 'number' && !Number.isNaN(new Date(ms).getTime())],
+  ['failingSinceMs', isTime],
+  ['lastSeenAtMs', isTime],
   ['endedBy', (reason) => typeof reason === 'string'],
   ['crashes', Number.isInteger],
 ]);
+
+function isTime(ms: unknown): boolean {
+  return typeof ms === 'number' && !Number.isNaN(new Date(ms).getTime());
+}
 
 /** Drops a detail of the wrong type, because a failure must be recorded. Only the names of steps can be long. */
 function storableDetails(given: ErrorDetails): ErrorDetails {

@@ -8,7 +8,16 @@ import {
   type StorageReport,
   StoreFullError,
 } from '@holdfast/contract';
-import { HEARTBEATS, isAlive, isInternalQueue, logReport, readKeys, STORE_LIMITS } from '@holdfast/contract/internal';
+import {
+  HEARTBEATS,
+  isAlive,
+  isInternalQueue,
+  lastPresenceMs,
+  logReport,
+  PRESENCES,
+  readKeys,
+  STORE_LIMITS,
+} from '@holdfast/contract/internal';
 import { chunksOf } from '../../runtime/chunks.js';
 import {
   crashRetractions,
@@ -37,7 +46,7 @@ interface Observation {
 }
 
 const namespace = INCIDENTS_NAMESPACE;
-const PRESENCE = 'presence/';
+const PRESENCE = PRESENCES.prefix;
 const TRIM_EVERY_MS = 3_600_000;
 
 /**
@@ -86,7 +95,7 @@ export class IncidentRecorder {
 
   async #observe(): Promise<Observation> {
     const store = this.#store;
-    const { entries, nowMs } = await store.entries({ namespace, prefix: PRESENCE, limit: STORE_LIMITS.entriesMax });
+    const { entries, nowMs } = await store.entries({ ...PRESENCES, limit: STORE_LIMITS.entriesMax });
     // Read second, so that it lists every running process whose presence was read.
     const log = await logReport(store);
     const own = entries.find(({ key }) => key === PRESENCE + this.#options.id);
@@ -117,7 +126,7 @@ export class IncidentRecorder {
 
   async #recordEndedProcesses({ nowMs, others, log }: Observation): Promise<void> {
     const trustsSilence = this.#trustsSilence();
-    const lastSeenMs = Math.max(...others.map(({ value }) => (JSON.parse(value) as Presence).seenAtMs));
+    const lastSeenMs = lastPresenceMs(others);
     const downMs =
       log?.sharing?.takeovers.length || (log?.sharing?.processes.length ?? 1) > 1 ? 0 : this.#startedAtMs! - lastSeenMs;
     for (const { key, value, version } of others) {
@@ -142,7 +151,7 @@ export class IncidentRecorder {
     return atMs - this.#interruptedAtMs > HEARTBEATS.history.timeoutMs;
   }
 
-  /** Stores the lease expiries and takeovers, of which the store reports only the latest, and only until it closes. */
+  /** Stores the lease expiries and takeovers, of which the store reports only the latest. */
   async #recordReported({ nowMs, log }: Observation): Promise<void> {
     const store = this.#store;
     const oldestMs = nowMs - this.#options.maxAgeMs;

@@ -39,21 +39,30 @@ export async function readIncidents<Kind extends Incident['kind']>(
   return incidents.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
 }
 
-/** Lists the lease expiries of the application's queues, newest first, including those that are not stored yet. */
+/**
+ * Lists the lost leases of the application's queues, including those that are not stored yet, by when the store noticed
+ * them, newest first. A lease is in the range if any time from its last sign of life until then is.
+ */
 export async function readLeaseExpiries(
   store: JobStore,
-  query: IncidentQuery = {},
+  { fromMs = 0, toMs = Infinity, limit = INCIDENTS_KEPT }: IncidentQuery = {},
   kind: 'leaseExpired' | 'leaseInterrupted' = 'leaseExpired',
 ): Promise<LeaseExpiry[]> {
-  const { fromMs = 0, toMs = Infinity, limit = INCIDENTS_KEPT } = query;
   const reported = kind === 'leaseExpired' ? store.leaseExpiries() : interruptedLeases(store);
+  // A loss can be noticed, and so be stored, long after the range.
+  const query = { fromMs, limit: toMs === Infinity ? limit : INCIDENTS_KEPT };
   const [latest, stored] = await Promise.all([reported, readIncidents(store, kind, query)]);
   const all = [...latest, ...stored.map(({ kind: _kind, ...expiry }) => expiry)];
   const distinct = new Map(all.map((expiry) => [`${expiry.atMs}/${expiry.id}/${expiry.attempt}`, expiry]));
   return [...distinct.values()]
-    .filter(({ queue, atMs }) => atMs >= fromMs && atMs <= toMs && !isInternalQueue(queue))
+    .filter((expiry) => expiry.atMs >= fromMs && lostAtMs(expiry) <= toMs && !isInternalQueue(expiry.queue))
     .sort((one, other) => other.atMs - one.atMs)
     .slice(0, limit);
+}
+
+/** The time that operators are shown for a lost lease. */
+export function lostAtMs({ atMs, lastSeenAtMs = atMs }: LeaseExpiry): number {
+  return lastSeenAtMs;
 }
 
 /** @param subject Distinguishes incidents of the same kind and time. */

@@ -24,7 +24,8 @@ const INTERVAL_MS = 5000;
 const COMPLETION_MS = 30_000;
 const CLOSE_MS = 1000;
 const LEASES_READ = 1000;
-const INTERRUPTED_LISTED = 1000;
+/** How far the clock of a database may be behind that of this process. */
+const CLOCK_SKEW_MS = 3_600_000;
 const namespace = INCIDENTS_NAMESPACE;
 const key = 'last-logged';
 
@@ -41,7 +42,7 @@ type Marks = Partial<Record<keyof Facts, string>>;
 export interface LossReporterOptions {
   readonly store: JobStore;
   readonly clock: Clock;
-  /** When this process started. A log also lists what happened earlier, which an older release has not marked. */
+  /** When this process started. A store also lists what happened earlier, which an older release has not marked. */
   readonly startedAtMs: number;
 }
 
@@ -103,7 +104,8 @@ export class LossReporter {
 
   #unlogged(facts: Facts, stored: Marks): Losses {
     const { store, startedAtMs } = this.#options;
-    const fromMs = store.capabilities.kind === 'log' ? startedAtMs : 0;
+    const { kind, readOnly } = store.capabilities;
+    const fromMs = kind === 'log' || readOnly ? startedAtMs : startedAtMs - CLOCK_SKEW_MS;
     const since = <Item extends LeaseExpiry | Takeover>(list: keyof Facts, items: readonly Item[]): readonly Item[] => {
       const marks = [stored[list], this.#marks[list]];
       const end = items.findIndex((item) => item.atMs < fromMs || marks.includes(markOf(item)));
@@ -114,7 +116,8 @@ export class LossReporter {
       expired: expired.filter(isOfApplication),
       interrupted: interrupted.filter(isOfApplication),
       takeovers: since('takeovers', facts.takeovers).filter(({ cause }) => cause === 'crashed'),
-      isPartial: expired.length >= STORE_LIMITS.leaseExpiriesKept || interrupted.length >= INTERRUPTED_LISTED,
+      isPartial:
+        expired.length >= STORE_LIMITS.leaseExpiriesKept || interrupted.length >= STORE_LIMITS.interruptedLeasesKept,
     };
   }
 

@@ -3,7 +3,6 @@ import { LIMITS } from '../bounds.js';
 import { storeTag } from '../identity.js';
 import type { SegmentedLog } from '../log/segmented-log.js';
 import type { JobTable } from '../state/jobs/job-table.js';
-import type { SessionTable } from '../state/sessions/session-table.js';
 import { ActionWriter } from './actions/action-writer.js';
 import { Actions } from './actions/actions.js';
 import { EndWriter } from './actions/end-writer.js';
@@ -36,6 +35,7 @@ import { Metrics } from './metrics/metrics.js';
 import { Payloads } from './payloads/payloads.js';
 import { JobReader } from './queries/job-reader.js';
 import { JobSearch } from './queries/job-search.js';
+import type { ReplayedTables } from './recovery/replayed-tables.js';
 import { ExpiredJobs } from './retention/expired-jobs.js';
 import { RetainedJobs } from './retention/retained-jobs.js';
 import { Receipts } from './sessions/receipts.js';
@@ -47,8 +47,7 @@ export type EngineParts = ReturnType<typeof makeEngineParts>;
 /** Creates the components of an engine and wires them together. */
 export function makeEngineParts(
   options: EngineOptions,
-  table: JobTable,
-  sessions: SessionTable,
+  { table, sessions, lostLeases }: ReplayedTables,
   log: SegmentedLog,
   synced: CommitOptions['synced'],
 ) {
@@ -69,7 +68,7 @@ export function makeEngineParts(
   const postponed = new PostponedJobs({ table, payloads, diskBudget, clock, storeTag: tag });
   const enqueues = new Enqueues({ table, log, commits, payloads, events, shapes, metrics, clock, diskBudget });
   const settlingParts = { ...ending, log, diskBudget, postponed, enqueues, holds, usageWriter, workers, random };
-  const settling = new Settling(settlingParts);
+  const settling = new Settling({ ...settlingParts, lostLeases });
   const reads = new JobReader({ table, log, payloads, clock, storeTag: tag });
   const search = new JobSearch({ table, log, reads, clock, storeTag: tag });
   const pauses = new Pauses({ table, commits, diskBudget, events, clock });
@@ -83,6 +82,7 @@ export function makeEngineParts(
     log,
     payloads,
     settling,
+    lostLeases,
     postponed,
     pauses,
     admission,

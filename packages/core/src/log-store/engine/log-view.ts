@@ -44,7 +44,7 @@ export class LogView extends EngineQueries {
       throw new StoreOpenError(directory, 'it now holds a different store. Restart to view that store.');
     }
     finishReplay(tables.table, log.idFloor, clock.now());
-    return new LogView(options, tables.table, log);
+    return new LogView(options, tables, log);
   }
 
   readonly readOnly = true;
@@ -57,7 +57,7 @@ export class LogView extends EngineQueries {
   readonly #readAtMs: number;
   readonly #callbacks: (() => void)[] = [];
 
-  private constructor(options: LogViewOptions, table: JobTable, log: FrozenLog) {
+  private constructor(options: LogViewOptions, { table, lostLeases }: ReplayedTables, log: FrozenLog) {
     super();
     const { clock } = options;
     this.#options = options;
@@ -72,9 +72,9 @@ export class LogView extends EngineQueries {
       ...parts,
       reads,
       search: new JobSearch({ ...parts, reads }),
-      // Workers, lease expiries and metrics exist only in the memory of the log's owner.
+      lostLeases,
+      // Workers and metrics exist only in the memory of the log's owner.
       workers: { list: () => [] },
-      expiries: { read: () => [] },
       metrics: new Metrics(),
     };
     this.#estimateLeaseDeadlines();
@@ -90,6 +90,7 @@ export class LogView extends EngineQueries {
       bytes: segments.reduce((sum, { bytes }) => sum + bytes, 0),
       durableSeq: String(this.#log.durableSeq),
       recovery: this.#log.reading(this.#readAtMs),
+      ...this.#sources.lostLeases.report(this.storeTag),
     };
   }
 

@@ -1,6 +1,6 @@
 import type { Clock, HistoryEvent, HistoryEventsResponse, JobStore } from '@holdfast/contract';
 import { readPages } from '@holdfast/contract/internal';
-import { INCIDENT_KINDS, readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import { INCIDENT_KINDS, lostAtMs, readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import type { Alerts } from '../alerts/alerts.js';
 import type { ActivityLog } from '../audit/activity-log.js';
 import { SharedQueries } from './shared-queries.js';
@@ -60,8 +60,10 @@ export class HistoryEvents {
         return crashes.map((crash) => ({ ...crash, atMs: crash.lastSeenAtMs }));
       }
       case 'leaseExpired':
-      case 'leaseInterrupted':
-        return (await readLeaseExpiries(this.#store, { ...range, limit }, kind)).map((expiry) => ({ kind, ...expiry }));
+      case 'leaseInterrupted': {
+        const lost = await readLeaseExpiries(this.#store, { ...range, limit }, kind);
+        return lost.map((lease) => ({ kind, ...lease, atMs: lostAtMs(lease) }));
+      }
       default:
         return readIncidents(this.#store, kind, { ...range, limit });
     }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JobDetail, JobError, RunMeta } from '@holdfast/contract';
 import { errorForPrevious, readEarlierError } from '@holdfast/contract/internal';
+import type { StoreView } from '../store-view.js';
 import type { Checks } from './invariants.js';
 
 /** The error with which the simulated consumers fail a job. */
@@ -75,14 +76,30 @@ export class RunMetaWrites {
  * @param mayBeEarlier Whether the log may have been in the format of the previous release when the job died.
  */
 export function checkLastError(checks: Checks, { id, attemptLog }: JobDetail, mayBeEarlier: boolean): void {
-  const { outcome, error } = attemptLog.at(-1) ?? {};
+  const { outcome, error, endedAtMs = 0 } = attemptLog.at(-1) ?? {};
   if (outcome === 'failed' && error?.class !== ERROR.class) return;
   const texts = { class: error?.class, message: error?.message };
-  const whole = outcome === 'failed' ? ERROR : ({ ...texts, origin: outcome, endedBy: 'maxAttempts' } as JobError);
+  const lastSeenAtMs = Math.min(error?.lastSeenAtMs ?? endedAtMs, endedAtMs);
+  const lost = { ...texts, origin: outcome, lastSeenAtMs, endedBy: 'maxAttempts' } as JobError;
+  const whole = outcome === 'failed' ? ERROR : lost;
   const allowed = mayBeEarlier ? [whole, readEarlierError(errorForPrevious(whole))] : [whole];
   checks.that(
     'facts persist',
     allowed.some((one) => isDeepStrictEqual(one, error)),
     () => `job ${id} died of ${JSON.stringify(error)}, not of ${JSON.stringify(whole)}`,
+  );
+}
+
+/** If a dead job lost its last lease, the engine lists that as often as the job's history does. */
+export function checkLostLease(checks: Checks, { id, attemptLog }: JobDetail, view: StoreView): void {
+  const last = attemptLog.at(-1);
+  if (last?.error?.lastSeenAtMs === undefined) return;
+  const isLast = (attempt: number, atMs?: number) => attempt === last.attempt && atMs === last.endedAtMs;
+  const lost = attemptLog.filter(({ attempt, endedAtMs, error }) => isLast(attempt, endedAtMs) && error?.lastSeenAtMs);
+  const listed = view.lostLeases.filter((lease) => lease.id === id && isLast(lease.attempt, lease.atMs));
+  checks.that(
+    'facts persist',
+    view.listsAllLost ? listed.length === lost.length : listed.length <= lost.length,
+    () => `job ${id} lost ${lost.length} leases at ${last.endedAtMs}, but ${listed.length} are listed`,
   );
 }

@@ -2,7 +2,7 @@ import type { JobDetail } from '@holdfast/contract';
 import type { Loss } from '../sim-world.js';
 import type { StoreView, ViewedJob } from '../store-view.js';
 import { COMMIT_QUEUE } from './entry-ledger.js';
-import { checkLastError, RunMetaWrites } from './facts-check.js';
+import { checkLastError, checkLostLease, RunMetaWrites } from './facts-check.js';
 import { type FoundKeyed, KEYED_QUEUE } from './key-ledger.js';
 import type { JobSpec, JobVersion, KnownJob, OpenCall } from './known-job.js';
 import { UNREADABLE } from './known-job.js';
@@ -118,7 +118,9 @@ function checkFacts({ checks, durableSeq }: Ledger, { id, runMeta }: KnownJob, f
   const detail = row !== undefined && (runMeta.wasNoted || row.state === 'dead') ? found.detailOf(id) : undefined;
   if (detail === undefined) return;
   runMeta.check(checks, id, detail.runMeta, Math.max(found.view.foundSeq, durableSeq));
-  if (detail.state === 'dead') checkLastError(checks, detail, found.wasEarlierFormat);
+  if (detail.state !== 'dead') return;
+  checkLastError(checks, detail, found.wasEarlierFormat);
+  checkLostLease(checks, detail, found.view);
 }
 
 /** If only a part of a turn has survived, any version from that turn may be in it. */

@@ -103,7 +103,7 @@ export class ReopenCheck {
     this.#ledger.checkRunMeta(job, notedBy);
     job.notedBy = new Set([notedBy]);
     job.notedSinceOpen = new Set(job.notedBy);
-    const { class: name = '', ...details } = lastError ?? {};
+    const { class: name = '', lastSeenAtMs: _, ...details } = { lastSeenAtMs: 0, ...lastError };
     const expected = ERROR_DETAILS[name];
     if (expected === undefined) return;
     // The error that ended a job remains its last one after a redrive.

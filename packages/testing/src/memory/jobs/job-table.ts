@@ -3,6 +3,7 @@ import type {
   CancelCause,
   EvictedJobs,
   JobError,
+  LeaseExpiry,
   Random,
   Retention,
   StoreEventData,
@@ -27,6 +28,8 @@ export class JobTable {
   /** The jobs that every change scans. They leave out the completed ones, of which a long test retains very many. */
   uncompleted: MemoryJob[] = [];
   readonly evictedDead = new Map<string, EvictedJobs>();
+  /** The most recent lease expiries, oldest first. */
+  leaseExpiries: LeaseExpiry[] = [];
   totals: Totals = { ...NO_TOTALS };
   /** One entry for each queue that has held a job. */
   readonly throughput = new Map<string, ThroughputLog>();

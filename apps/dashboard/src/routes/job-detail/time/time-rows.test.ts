@@ -26,6 +26,14 @@ it.each([
     { state: 'scheduled', runAtMs: 500, attemptLog: [run(1, 'failed', 5, 10)] },
   ],
   [
+    'Attempt 1 0-10, until noticed 10-80, in backoff 80-100',
+    {
+      state: 'scheduled',
+      runAtMs: 500,
+      attemptLog: [{ ...run(1, 'processEnded', 0, 80), error: { lastSeenAtMs: 10 } }],
+    },
+  ],
+  [
     'Attempt 1 0-10, as a dead letter 10-50, in the queue 50-60, Attempt 1 60-100',
     {
       state: 'leased',

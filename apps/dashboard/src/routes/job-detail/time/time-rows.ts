@@ -79,7 +79,8 @@ export function withWaitsInAttempts(rows: readonly TimeRow[]): TimeRow[] {
 function attemptRows({ attemptLog, state }: Job, endMs: number): TimeRow[] {
   const rows: TimeRow[] = [];
   for (const [index, attempt] of attemptLog.entries()) {
-    const { outcome, startedAtMs, endedAtMs = endMs, chunkSize } = attempt;
+    const { outcome, startedAtMs, chunkSize } = attempt;
+    const endedAtMs = runEndMs(attempt) ?? endMs;
     const earlier = attemptLog[index - 1]?.outcome === 'released' ? rows.pop() : undefined;
     const status = outcome === 'released' && state === 'cancelled' ? state : outcome;
     const note = jobText.outcomes[status];
@@ -96,9 +97,16 @@ function attemptRows({ attemptLog, state }: Job, endMs: number): TimeRow[] {
   return rows;
 }
 
+/** A run whose lease was lost ended with its worker's last sign of life, however late the store noticed. */
+function runEndMs({ outcome, startedAtMs, endedAtMs, error }: Job['attemptLog'][number]): number | undefined {
+  const isLost = outcome === 'processEnded' || outcome === 'leaseExpired';
+  return isLost && error?.lastSeenAtMs !== undefined ? Math.max(startedAtMs, error.lastSeenAtMs) : endedAtMs;
+}
+
 /** A job keeps only its latest due time, so an earlier wait cannot be divided into a delay and a time in the queue. */
 function waitRows(job: Job, previous: TimeRow | undefined, toMs: number): TimeRow[] {
-  const sinceMs = previous?.toMs ?? job.enqueuedAtMs;
+  const endMs = previous?.toMs ?? job.enqueuedAtMs;
+  const sinceMs = Math.max(endMs, previous?.attempt?.endedAtMs ?? 0);
   const retry = job.acts.find(({ act, atMs }) => act === 'redrive' && atMs >= sinceMs && atMs <= toMs);
   const fromMs = retry?.atMs ?? sinceMs;
   const isDueKnown = job.runAtMs <= toMs || job.attemptLog.every(({ startedAtMs }) => startedAtMs < toMs);
@@ -108,6 +116,7 @@ function waitRows(job: Job, previous: TimeRow | undefined, toMs: number): TimeRo
   // Nor is it recorded when a job of a flow stopped waiting for its dependencies.
   const mayBeBlocked = job.suspended || (previous === undefined && job.noticeTag !== undefined);
   return [
+    ...wait('until noticed', endMs, sinceMs),
     ...wait('as a dead letter', sinceMs, fromMs),
     ...(isDueKnown && !mayBeBlocked
       ? [...wait(previous && !retry ? 'in backoff' : 'until due', fromMs, dueMs), ...wait(IN_QUEUE, dueMs, toMs)]

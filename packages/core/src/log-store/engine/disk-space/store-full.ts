@@ -12,7 +12,7 @@ export const JOB_END_BYTES = 256;
  * Space for a failure record and one copy of it. Crash recovery fails all leases at once, and the next open may have to
  * copy those records.
  */
-export const LEASE_END_BYTES = 576;
+export const LEASE_END_BYTES = 640;
 /** The most that a notice takes without a result or an error. */
 export const NOTICE_BYTES = 200;
 /**

@@ -1,5 +1,7 @@
+import { PRESENCES } from '@holdfast/contract/internal';
 import { describe, expect, it } from 'vitest';
 import { EngineHarness, SHAPE } from '../../../../test/log-store/model/engine-harness.js';
+import { commit, put } from '../../../../test/log-store/model/entry-harness.js';
 import { retireSegments } from '../../../../test/log-store/model/segments.js';
 import { parseToken } from '../../identity.js';
 import { EXPIRE_SLICE_LEASES } from './lease-expiry.js';
@@ -109,6 +111,24 @@ describe('leases', () => {
     expect(harness.claim()).toEqual([]);
     harness.reopen('crashed');
     expect(harness.state(id!)).toBe('dead');
+    expect(harness.engine.storage().interruptedLeases?.map(({ attempt }) => attempt)).toEqual([1, 2, 3]);
+  });
+
+  it.each([
+    ['the latest presence', (nowMs: number) => JSON.stringify({ seenAtMs: nowMs }), 20_000],
+    ['their claim if a presence is damaged', () => '{', 0],
+  ])('are dated by %s after a kill', (_title, presence, aliveMs) => {
+    const harness = new EngineHarness();
+    harness.enqueue({});
+    const claimedAtMs = harness.clock.now();
+    harness.claim({ leaseMs: 60_000 });
+    harness.advance(20_000);
+    const { namespace, prefix } = PRESENCES;
+    commit(harness, { writes: [put(`${prefix}a`, presence(harness.clock.now()), { namespace })] });
+    harness.advance(9000);
+    harness.reopen('killed');
+    const times = { lastSeenAtMs: claimedAtMs + aliveMs, atMs: harness.clock.now() };
+    expect(harness.engine.storage().interruptedLeases).toMatchObject([times]);
   });
 });
 

@@ -1,7 +1,5 @@
-import type { Clock, LeaseExpiry } from '@holdfast/contract';
+import type { Clock } from '@holdfast/contract';
 import { leaseExpiredError } from '@holdfast/contract/internal';
-import { LIMITS } from '../../bounds.js';
-import { formatId } from '../../identity.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import { DETACHED, OWNER } from '../../state/jobs/lease-table.js';
 import { CAUSE } from '../../state/records/record-kinds.js';
@@ -15,7 +13,6 @@ export interface ExpiryParts {
   readonly metrics: Metrics;
   readonly events: Events;
   readonly clock: Clock;
-  readonly storeTag: string;
   readonly renewedAgoMs?: ((session: string) => number) | undefined;
   onLeasesDue(): void;
 }
@@ -28,7 +25,6 @@ export const EXPIRE_SLICE_LEASES = 500;
 /** Expires overdue leases, but only after the application has responded to a ping. */
 export class LeaseExpirer {
   readonly #parts: ExpiryParts;
-  readonly #last: LeaseExpiry[] = [];
   #pingedMs = Number.NEGATIVE_INFINITY;
   /** When the unanswered ping was first requested. Repeats do not change it. */
   #firstPingMs: number | undefined;
@@ -73,9 +69,9 @@ export class LeaseExpirer {
   }
 
   #expireBatch(pingedMs: number): void {
-    const { table, settling, events, metrics, clock, storeTag } = this.#parts;
-    const { leases, columns } = table;
-    const nowMs = clock.monotonicMs();
+    const { table, settling, events, metrics, clock } = this.#parts;
+    const { leases } = table;
+    const [nowMs, wallMs] = [clock.monotonicMs(), clock.now()];
     for (let left = EXPIRE_SLICE_LEASES; left > 0 && leases.nextDeadlineMs <= pingedMs; left--) {
       const lease = leases.top;
       const postponeMs = this.#postponeMs(leases.holder[lease]!, leases.leaseMs[lease]!);
@@ -86,14 +82,11 @@ export class LeaseExpirer {
       const slot = leases.job[lease]!;
       const worker = leases.worker[lease]!;
       const lateMs = nowMs - leases.deadlineMs[lease]!;
-      const error = leaseExpiredError(worker, leases.leaseMs[lease]!, lateMs);
-      const { queue, name } = table.shapeOf(slot);
-      const attempt = columns.attemptsOf(slot);
+      const error = leaseExpiredError(worker, leases.leaseMs[lease]!, lateMs, wallMs);
+      const { queue } = table.shapeOf(slot);
       if (events.isOn) events.leaseExpired(slot, worker);
-      const then = settling.endAttempt(slot, leases.token[lease]!, CAUSE.leaseExpired, error, 'backoff');
+      settling.endAttempt(slot, leases.token[lease]!, CAUSE.leaseExpired, error, 'backoff');
       metrics.leaseExpired(queue, worker);
-      const id = formatId(storeTag, columns.id[slot]!);
-      this.#keep({ id, queue, name, worker, attempt, atMs: clock.now(), lateMs, then });
     }
     this.#expiringUpToMs = leases.nextDeadlineMs <= pingedMs ? pingedMs : undefined;
   }
@@ -102,15 +95,5 @@ export class LeaseExpirer {
   #postponeMs(holder: string, leaseMs: number): number {
     if (holder === OWNER) return this.#sparesOwner ? PING_INTERVAL_MS : 0;
     return holder === DETACHED ? 0 : leaseMs - (this.#parts.renewedAgoMs?.(holder) ?? leaseMs);
-  }
-
-  /** Returns the recent expiries, newest first. */
-  read(): LeaseExpiry[] {
-    return this.#last.toReversed();
-  }
-
-  #keep(expiry: LeaseExpiry): void {
-    if (this.#last.length === LIMITS.leaseExpiriesKept) this.#last.shift();
-    this.#last.push(expiry);
   }
 }

@@ -1,14 +1,5 @@
-import type {
-  Clock,
-  Hold,
-  HoldfastError,
-  JobError,
-  LeaseExpiry,
-  Random,
-  RecoveryReport,
-  SettleResult,
-} from '@holdfast/contract';
-import { backoffMs, formatId, isGatewayClient, ofLastAttempt, processEndedError } from '@holdfast/contract/internal';
+import type { Clock, Hold, HoldfastError, JobError, Random, RecoveryReport, SettleResult } from '@holdfast/contract';
+import { backoffMs, isGatewayClient, ofLastAttempt, processEndedError } from '@holdfast/contract/internal';
 import { LIMITS } from '../../bounds.js';
 import { SKIPPABLE } from '../../log/log-record.js';
 import { NONE } from '../../state/jobs/job-columns.js';
@@ -57,6 +48,7 @@ import type { Events } from '../events/events.js';
 import type { Holds } from '../limits/holds.js';
 import type { UsageWriter } from '../limits/usage-writer.js';
 import type { Metrics } from '../metrics/metrics.js';
+import type { LostLeases } from './lost-leases.js';
 import type { WorkerRegistry } from './worker-registry.js';
 
 export interface SettlingParts {
@@ -73,9 +65,9 @@ export interface SettlingParts {
   readonly notices: Notices;
   readonly metrics: Metrics;
   readonly workers: WorkerRegistry;
+  readonly lostLeases: LostLeases;
   readonly clock: Clock;
   readonly random: Random;
-  readonly storeTag: string;
 }
 
 /** An ack, fail, release, extend or note call. It completes when its records are written. */
@@ -95,12 +87,9 @@ export class SettleCall implements Call {
 
 /** Acks with large results are split into records of about this size. */
 const ACK_RECORD_BYTES = 1024 * 1024;
-const INTERRUPTED_KEPT = 1000;
 
 /** Acks, fails, releases and extends leases. An item whose token is not the current lease's changes nothing. */
 export class Settling {
-  /** The latest leases that ended with their process, oldest first. */
-  readonly interrupted: LeaseExpiry[] = [];
   readonly #parts: SettlingParts;
   readonly #acked = new Uint32Array(LIMITS.settleItemsMax);
 
@@ -190,24 +179,13 @@ export class Settling {
   }
 
   /** Fails all leases of a process that has ended without closing its store. */
-  interruptAll(holder: string): RecoveryReport['leasesEnded'] {
-    const { table, clock, storeTag } = this.#parts;
-    const { leases, columns } = table;
+  interruptAll(holder: string, lastSeenAtMs: number): RecoveryReport['leasesEnded'] {
+    const { leases } = this.#parts.table;
     const ended = { retried: 0, dead: 0 };
     for (const lease of leases.heldBy(holder)) {
-      const [slot, worker] = [leases.job[lease]!, leases.worker[lease]!];
-      const { queue, name } = table.shapeOf(slot);
-      const job = { id: formatId(storeTag, columns.id[slot]!), queue, name, worker, attempt: columns.attemptsOf(slot) };
-      const then = this.endAttempt(
-        slot,
-        leases.token[lease]!,
-        CAUSE.processEnded,
-        processEndedError(worker),
-        'backoff',
-      );
-      const kept = this.interrupted.push({ ...job, atMs: clock.now(), lateMs: 0, then, cause: 'processEnded' });
-      if (kept > INTERRUPTED_KEPT) this.interrupted.shift();
-      if (then === 'dead') ended.dead++;
+      const error = processEndedError(leases.worker[lease]!, lastSeenAtMs);
+      const state = this.endAttempt(leases.job[lease]!, leases.token[lease]!, CAUSE.processEnded, error, 'backoff');
+      if (state === 'dead') ended.dead++;
       else ended.retried++;
     }
     return ended;
@@ -240,7 +218,7 @@ export class Settling {
     then: Exclude<EngineFail['then'], 'cancel'>,
     endedBy: 'worker' | 'store',
   ): 'scheduled' | 'dead' {
-    const { table, log, commits, events, ends, notices, metrics, clock, random } = this.#parts;
+    const { table, log, commits, events, ends, notices, metrics, lostLeases, clock, random } = this.#parts;
     const { columns } = table;
     const { backoff } = table.shapeOf(slot);
     const maxAttempts = table.maxAttemptsOf(slot);
@@ -253,6 +231,7 @@ export class Settling {
     const id = columns.id[slot]!;
     const previous = columns.history[slot]!;
     metrics.totals.failed++;
+    if (cause !== CAUSE.failed) lostLeases.add(slot, { cause, atMs, error, isDead });
     if (events.isOn) events.attemptEnded(isDead ? 'dead' : 'retried', slot, error);
     ends.attemptFailed(slot, error);
     // A dead job keeps only the mark `working`, so any other needs no record.

@@ -26,6 +26,7 @@ import type {
 import type { RecordSource } from '../../log/log-record.js';
 import type { JobTable } from '../../state/jobs/job-table.js';
 import type { EnginePlan, PlanPart } from '../engine-calls.js';
+import type { LostLeases } from '../leases/lost-leases.js';
 import type { Metrics } from '../metrics/metrics.js';
 import { deadGroupList } from './dead-group-list.js';
 import type { JobReader } from './job-reader.js';
@@ -38,7 +39,7 @@ export interface QuerySources {
   readonly reads: JobReader;
   readonly search: JobSearch;
   readonly workers: { list(): WorkerSummary[] };
-  readonly expiries: { read(): LeaseExpiry[] };
+  readonly lostLeases: LostLeases;
   readonly metrics: Metrics;
   readonly clock: Clock;
   readonly storeTag: string;
@@ -123,7 +124,8 @@ export abstract class EngineQueries {
   }
 
   leaseExpiries(): LeaseExpiry[] {
-    return this.sources().expiries.read();
+    const { lostLeases, storeTag } = this.sources();
+    return lostLeases.expired(storeTag);
   }
 
   metrics(): StoreMetrics {

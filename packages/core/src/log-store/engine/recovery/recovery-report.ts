@@ -1,19 +1,49 @@
 import type { CompactionReport, RecoveryReport, SegmentReport, StorageReport } from '@holdfast/contract';
+import { lastPresenceMs, PRESENCES, STORE_LIMITS } from '@holdfast/contract/internal';
 import type { SegmentedLog } from '../../log/segmented-log.js';
 import { OWNER } from '../../state/jobs/lease-table.js';
 import type { RetainedBytes } from '../../state/retention/segment-bytes.js';
 import type { Commits } from '../commit/commits.js';
 import type { EngineOptions } from '../engine-options.js';
+import { type EntrySources, readEntries } from '../entries/entry-page.js';
 import type { Settling } from '../leases/settling.js';
+
+interface RecoveryParts extends EntrySources {
+  readonly settling: Settling;
+  readonly commits: Commits;
+}
 
 /**
  * Fails the leases that are still open after a replay and whose process is gone. The attempt counts and is durable on
  * return, so a job that keeps crashing its process eventually runs out of attempts.
  */
-export function failInterruptedLeases(settling: Settling, commits: Commits): RecoveryReport['leasesEnded'] {
-  const ended = settling.interruptAll(OWNER);
-  if (ended.retried + ended.dead > 0) commits.commitNow();
+export function failInterruptedLeases(parts: RecoveryParts): RecoveryReport['leasesEnded'] {
+  const { table, settling, commits } = parts;
+  const open = table.leases.heldBy(OWNER);
+  if (open.length === 0) return { retried: 0, dead: 0 };
+  const ended = settling.interruptAll(OWNER, lastSignOfLifeMs(parts, open));
+  commits.commitNow();
   return ended;
+}
+
+/**
+ * When the previous owner last wrote a claim of these leases, or the presence of any process. Their holders were still
+ * running then, or it would have ended their leases itself.
+ */
+function lastSignOfLifeMs(sources: EntrySources, leases: readonly number[]): number {
+  const { leasedAtMs } = sources.table.leases;
+  const seenAtMs = leases.reduce((latest, lease) => Math.max(latest, leasedAtMs[lease]!), presentAtMs(sources));
+  return Math.min(seenAtMs, sources.clock.now());
+}
+
+/** A damaged entry must not keep the log from opening. */
+function presentAtMs(sources: EntrySources): number {
+  const [, page] = readEntries(sources, { ...PRESENCES, limit: STORE_LIMITS.entriesMax });
+  try {
+    return lastPresenceMs(page?.entries ?? []) || 0;
+  } catch {
+    return 0;
+  }
 }
 
 export function recoveryReport(

@@ -46,6 +46,7 @@ import { decodeRunMeta } from '../../state/records/run-meta-record.js';
 import { decodeDead, decodeRedrive, decodeRelease, decodeRetry } from '../../state/records/settle-records.js';
 import { decodeUsage } from '../../state/records/usage-record.js';
 import type { SessionTable } from '../../state/sessions/session-table.js';
+import type { Loss, LostLeases } from '../leases/lost-leases.js';
 import { errorAt, requireSkippable } from './corrupt-record.js';
 
 /** The kinds that are dispatched through a table. The frequent ones are in a switch, which V8 can inline. */
@@ -59,6 +60,7 @@ type FrequentName = 'enqueue' | 'attempt' | 'ack' | 'move' | 'replace' | 'rememb
 export class Replay implements LogReplay {
   readonly #table: JobTable;
   readonly #sessions: SessionTable | undefined;
+  readonly #lostLeases: LostLeases | undefined;
   readonly #run: EnqueueReplay;
   readonly #enqueue = emptyEnqueueFields();
   readonly #attempt: AttemptItem = { id: 0, token: 0, attempt: 0, previous: 0 };
@@ -70,9 +72,10 @@ export class Replay implements LogReplay {
   /** No earlier segment assigned this id or a higher one. */
   #idFloor = 1;
 
-  constructor(table: JobTable, sessions?: SessionTable) {
+  constructor(table: JobTable, sessions?: SessionTable, lostLeases?: LostLeases) {
     this.#table = table;
     this.#sessions = sessions;
+    this.#lostLeases = lostLeases;
     this.#run = new EnqueueReplay(table);
     table.waiting.leaveUnordered();
     table.debounces.defer();
@@ -159,12 +162,14 @@ export class Replay implements LogReplay {
     [RECORD.retry]: (record) => {
       const { id, token, runAtMs, atMs, cause } = decodeRetry(record, false);
       const slot = this.#failedSlot(id, record);
+      if (cause !== CAUSE.failed) this.#listLost(slot, decodeRetry(record, true), false);
       if (slot === NONE) this.#table.tokens.raise(token);
       else this.#table.retry(slot, token, runAtMs, atMs, record.location, cause !== CAUSE.failed);
     },
     [RECORD.dead]: (record) => {
-      const { id, token, atMs, error } = decodeDead(record, true);
+      const { id, token, atMs, cause, error } = decodeDead(record, true);
       const slot = this.#failedSlot(id, record);
+      if (cause !== CAUSE.failed) this.#listLost(slot, { cause, atMs, error }, true);
       if (slot === NONE) this.#table.tokens.raise(token);
       else this.#table.dead(slot, token, atMs, record.location, error);
     },
@@ -257,6 +262,10 @@ export class Replay implements LogReplay {
       this.#table.forgottenDead(queue, below, record);
     },
   };
+
+  #listLost(slot: number, failure: Omit<Loss, 'isDead'>, isDead: boolean): void {
+    if (slot !== NONE) this.#lostLeases?.add(slot, { ...failure, isDead });
+  }
 
   #applyEntry(record: LogRecord): void {
     const head = decodeEntryHead(record);

@@ -4,6 +4,7 @@ import type { LogReplay } from '../../log/log-record.js';
 import { JobTable } from '../../state/jobs/job-table.js';
 import { SessionTable } from '../../state/sessions/session-table.js';
 import type { EngineOptions } from '../engine-options.js';
+import { LostLeases } from '../leases/lost-leases.js';
 import { Replay } from './replay.js';
 
 export type TableOptions = Pick<EngineOptions, 'retention' | 'prefersOwnRetention' | 'keySeed' | 'liveSessions'>;
@@ -15,6 +16,7 @@ export type TableOptions = Pick<EngineOptions, 'retention' | 'prefersOwnRetentio
 export class ReplayedTables {
   table!: JobTable;
   sessions!: SessionTable;
+  lostLeases!: LostLeases;
   readonly #options: TableOptions;
 
   constructor(options: TableOptions) {
@@ -26,7 +28,9 @@ export class ReplayedTables {
     this.table = new JobTable(this.#options.retention, this.#options.keySeed);
     this.table.setRetention(retention);
     this.sessions = new SessionTable(this.table, this.#options.liveSessions);
-    return Object.assign(new Replay(this.table, this.sessions), { restart: () => this.#applyStoredRetention() });
+    this.lostLeases = new LostLeases(this.table);
+    const replay = new Replay(this.table, this.sessions, this.lostLeases);
+    return Object.assign(replay, { restart: () => this.#applyStoredRetention() });
   }
 
   #applyStoredRetention(): LogReplay | undefined {

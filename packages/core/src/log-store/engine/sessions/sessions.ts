@@ -103,7 +103,7 @@ export class Sessions {
   /** Ends the session of a process that died or was disconnected. Each of its jobs counts a failed attempt. */
   abandon(name: string): void {
     this.#parts.sessions.close(name);
-    this.#guard(() => this.#parts.settling.interruptAll(name));
+    this.#guard(() => this.#parts.settling.interruptAll(name, this.#parts.clock.now()));
   }
 
   #dropSettledReceipts(session: Session, unanswered: ReadonlySet<number>): void {

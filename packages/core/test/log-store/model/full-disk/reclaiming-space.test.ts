@@ -109,7 +109,7 @@ describe.each([64 * KIB, 65_536 * KIB])('a full store with segments of %i bytes'
 
   it('truncates errors that do not fit', () => {
     const { harness } = filled(segmentBytes);
-    const jobs = harness.claim({ limit: 1000 });
+    const jobs = harness.claim({ limit: 900 });
     expect(harness.fail(jobs, 'dead', LONG_ERROR)).toEqual(jobs.map(() => 'ok'));
     const errorOf = (place: number) => harness.job(jobs.at(place)!.id)!.attemptLog[0]!.error;
     expect(errorOf(0)).toEqual(LONG_ERROR);

@@ -117,6 +117,28 @@ export const reopeningRules: TestGroup = {
     for (const { outcome } of attemptLog) expect(['processEnded', 'leaseExpired']).toContain(outcome);
   },
 
+  async 'dates a lease that was lost in a crash by its last sign of life'(fixture) {
+    const { id } = await fixture.leased({ maxAttempts: 1 }, { leaseMs: 500 });
+    await fixture.reopen('killed');
+    await fixture.time.advance(500);
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBe('dead'));
+    const [attempt] = (await fixture.job(id)).attemptLog;
+    expect(Math.abs(attempt!.error!.lastSeenAtMs! - attempt!.startedAtMs)).toBeLessThan(100);
+  },
+
+  async 'still lists a lease that expired before its process was killed'(fixture) {
+    const { id } = await fixture.leased({ maxAttempts: 1 }, { leaseMs: 500 });
+    await fixture.time.advance(500);
+    await fixture.eventually(async () => expect(await fixture.state(id)).toBe('dead'));
+    // This call is durable, and so is everything before it.
+    await fixture.add();
+    const { attemptLog } = await fixture.job(id);
+    const expiries = await fixture.store.leaseExpiries();
+    expect(expiries).toMatchObject([{ id, lastSeenAtMs: attemptLog[0]?.error?.lastSeenAtMs }]);
+    await fixture.reopen('killed');
+    expect(await fixture.store.leaseExpiries()).toEqual(expiries);
+  },
+
   async 'starts scheduled jobs that became due while it was closed'(fixture) {
     const id = await fixture.add({ delayMs: 500 });
     await fixture.store.close();
