@@ -23,12 +23,16 @@ test('dead letters are grouped by status code, and the audit trail names the ret
   await expect(page.getByRole('table', { name: 'Audit trail' })).toContainText(label);
 });
 
-test('jobs of paused queues are not counted as able to start', async ({ page, app }) => {
+test('only the jobs that nothing holds are blamed on missing workers', async ({ page, app }) => {
   await app.enqueue('mail', [{}, {}]);
   await app.enqueue('paused', [{}, {}, {}]);
   await app.store.pause('paused', { actor: 'ada' });
   await page.goto(`${app.url}leases`);
-  await expect(page.getByText(/^2 jobs could start/).first()).toBeVisible();
+  const queues = page.getByRole('region', { name: 'Jobs are ready, but none are running' }).getByRole('listitem');
+  await expect(queues).toContainText([
+    /^2 ready jobs in mail.*No worker is polling/,
+    /^3 ready jobs in paused.*by ada\. Show/,
+  ]);
 });
 
 test('a fully busy worker shows its concurrency', async ({ page, app }) => {

@@ -217,6 +217,7 @@ export type {
 } from './rest/history.js';
 export type { ImportReport, ImportResponse, ImportSkips } from './rest/import.js';
 export type { HistoryEvent, HistoryEventsResponse, Incident } from './rest/incidents.js';
+export type { IdleQueue, LeasesResponse, LostLease } from './rest/leases.js';
 export type {
   ClearHoldBody,
   GroupPauseBody,
@@ -268,7 +269,6 @@ export type {
   JobsResponse,
   LatencyQuery,
   LatencyResponse,
-  LeasesResponse,
   MetaResponse,
   OverviewResponse,
   PayloadValue,

@@ -25,7 +25,7 @@ const lease = (id: string, index: number) => ({
   ...{ token: id, worker: 'w', attempt: 1, leasedAtMs: 0, leaseMs: 9, remainingMs: index, extensions: 0 },
 });
 // biome-ignore lint/suspicious/noThenProperty: the API defines this field name.
-const expiry = (id: string, atMs: number) => ({ ...lease(id, 0), atMs, lateMs: 0, then: 'dead' });
+const expiry = (id: string, atMs: number) => ({ ...lease(id, 0), atMs, noticedAtMs: atMs, process: 'w', then: 'dead' });
 
 const rows = () => [...document.querySelectorAll<HTMLElement>('tr[data-row]')];
 const shownIds = () => rows().map((row) => row.dataset.row);
@@ -40,7 +40,9 @@ async function showList(page: ReactElement, address = '/', expired: readonly str
     'GET meta': () => ({ body: { role: 'admin', features: {} } }),
     'GET jobs': () => ({ body: { rows: ids.map((id) => deadJob({ id })), total: total() } }),
     'GET dead/groups': () => ({ body: { groups: ids.map(group), total: total() } }),
-    'GET leases': () => ({ body: { leases: ids.map(lease), expiries: expired.map(expiry) } }),
+    'GET leases': () => ({
+      body: { leases: ids.map(lease), total: ids.length, expiries: expired.map(expiry), idleQueues: [] },
+    }),
   });
   const { client } = renderInPage(page, address);
   await screen.findByText('b');

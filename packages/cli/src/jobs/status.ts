@@ -1,4 +1,4 @@
-import type { AttentionItem, GroupsResponse, HistoryDurations, JobStore, LeasesResponse } from '@holdfast/contract';
+import type { AttentionItem, GroupsResponse, HistoryDurations, JobStore, LostLease } from '@holdfast/contract';
 import { formatDuration, histogramPercentile, mergedHistogram } from '@holdfast/contract/internal';
 import type { Operator } from '@holdfast/core/internal/operator';
 import type { CommandContext } from '../command-context.js';
@@ -23,7 +23,6 @@ const NO_PROBLEMS = { critical: 0, warning: 0 };
 
 type Counts = Readonly<typeof NO_PROBLEMS>;
 type Problem = AttentionItem & { readonly command: string | undefined };
-type LostLease = LeasesResponse['expiries'][number];
 
 interface RetryingQueue {
   readonly queue: string;
@@ -81,7 +80,7 @@ async function printStatus(command: StoreCommand<'status'>, store: JobStore, con
   const problems = items.map((item) => ({ ...item, command: commandFor(item.path, command) }));
   const retrying = await retryingQueues(operator);
   const blockedGroups = await blockedGroupsIn(operator, retrying.slice(0, ROWS_MAX));
-  const lostLeases = await views.processes.explain((await views.jobs.leases({ fromMs: now() - LEASES_MS })).expiries);
+  const { expiries: lostLeases } = await views.leases.lost({ fromMs: now() - LEASES_MS });
   const syncLatency = await recentSyncs(operator, now() - SYNCS_MS);
   const omitted = total - items.length;
   if (command.json)

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 
 const PATHS = {
+  'hold-leases': '../children/hold-leases.mjs',
   'idle-owner': '../children/idle-owner.mjs',
   'keep-writing': '../children/keep-writing.mjs',
   'own-store': '../children/own-store.mjs',

@@ -10,7 +10,7 @@ import type { Attempt, JobDetail, JobId, JobRow, JobState, LastAttempt, Total } 
 import type { JobMeta, MetaOptions, OptionLevels } from '../job-meta.js';
 import type { ActionOutcome, EraseOutcome, JobFilter, PageScan, SelectionPlan, StaleCounts } from '../job-selection.js';
 import type { GroupLimits } from '../limits.js';
-import type { LeaseExpiry, LeaseRow, QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
+import type { QueuePause, QueueSummary, WorkerSummary } from '../queue-status.js';
 import type { RetryLimit } from '../retry-limits.js';
 import type { JobSchedule } from '../schedule.js';
 import type { JobStep } from '../step.js';
@@ -256,13 +256,6 @@ export interface AttentionResponse extends ServerTime {
   readonly unexaminedQueues?: number;
   /** Present if only the files of a log were read, which do not show whether its owner and workers respond. */
   readonly workersUnknown?: true;
-}
-
-/** GET leases */
-export interface LeasesResponse extends ServerTime {
-  readonly leases: readonly LeaseRow[];
-  /** `process` is the name of a `WorkerProcess`. On any store, `cause` is set once the crash has been recorded. */
-  readonly expiries: readonly (LeaseExpiry & { readonly process?: string })[];
 }
 
 /** GET workers */

@@ -31,6 +31,7 @@ import { FlowReader } from './views/flow-reader.js';
 import { HistoryEvents } from './views/history-events.js';
 import { HistoryReader } from './views/history-reader.js';
 import { JobReader } from './views/job-reader.js';
+import { LeaseReader } from './views/lease-reader.js';
 import { LimitReader } from './views/limit-reader.js';
 import { ProcessReader } from './views/process-reader.js';
 import { QueueSnapshots } from './views/queue-snapshots.js';
@@ -73,6 +74,7 @@ export class Operator {
     readonly queues: QueueSnapshots;
     readonly statistics: QueueStatistics;
     readonly processes: ProcessReader;
+    readonly leases: LeaseReader;
     readonly limits: LimitReader;
     readonly schedules: ScheduleReader;
     readonly flows: FlowReader;
@@ -96,7 +98,7 @@ export class Operator {
   readonly #redaction: Redaction;
 
   constructor(options: OperatorOptions) {
-    const { store, warn, clock = systemClock, application = NO_APPLICATION } = options;
+    const { store, warn, thresholds, clock = systemClock, application = NO_APPLICATION } = options;
     this.store = store;
     this.clock = clock;
 
@@ -124,6 +126,7 @@ export class Operator {
         jobNames: async (queue) => (await this.facets.read({ queue })).names.map(({ name }) => name),
       }),
       processes: new ProcessReader(monitored, clock),
+      leases: new LeaseReader({ ...lists, queues, limits }),
       limits,
       schedules: new ScheduleReader(monitored, redaction),
       history: new HistoryReader(history, clock),
@@ -131,7 +134,6 @@ export class Operator {
       enqueueTargets,
     };
     const processName = `${hostname()}:${process.pid}`;
-    const { thresholds } = options;
     const sources = { store: monitored, views: this.views, processName, redaction, redacted, thresholds, clock };
     this.warnings = new Warnings(sources, () => this.alerts.open(), systemClock);
     this.queueList = new QueueList({ ...this.views, warnings: this.warnings, store: monitored, application }, clock);

@@ -1,4 +1,4 @@
-import type { LeaseExpiry } from '@holdfast/contract';
+import type { LostLease } from '@holdfast/contract';
 import { classNames } from '../../components/class-names.js';
 import { StateBadge } from '../../components/data/state-badge.js';
 import table from '../../components/data/table.module.css';
@@ -13,8 +13,8 @@ import { leasesText } from './leases-text.js';
 
 const columns = leasesText.expiryColumns;
 
-/** Lists lease expiries in the order in which the store returns them, newest first. */
-export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExpiry[] }) {
+/** Lists lost leases, newest first. */
+export function ExpiryTable({ expiries }: { readonly expiries: readonly LostLease[] }) {
   const { rows, more } = useFirstRows(expiries);
   return (
     <div className={table.frame}>
@@ -44,7 +44,7 @@ export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExp
         </thead>
         <tbody>
           {rows.map((expiry) => (
-            <ExpiryRow key={`${expiry.id} ${expiry.attempt} ${expiry.atMs}`} expiry={expiry} />
+            <ExpiryRow key={`${expiry.id} ${expiry.attempt} ${expiry.noticedAtMs}`} expiry={expiry} />
           ))}
         </tbody>
       </table>
@@ -53,14 +53,14 @@ export function ExpiryTable({ expiries }: { readonly expiries: readonly LeaseExp
   );
 }
 
-function ExpiryRow({ expiry }: { readonly expiry: LeaseExpiry }) {
+function ExpiryRow({ expiry }: { readonly expiry: LostLease }) {
   return (
     <tr data-row={expiry.id}>
       <td className={styles.when}>
         <Age atMs={expiry.atMs} /> {leasesText.ago}
       </td>
       <td>
-        <JobCell id={expiry.id} name={expiry.name} />
+        <JobCell id={expiry.id} name={expiry.name} worker={expiry.worker} />
       </td>
       <td className={classNames(styles.queue, table.muted)}>
         <TwoLineText text={expiry.queue} />

@@ -102,7 +102,7 @@ function LeaseTableRow({ lease, endsAtMs, removed }: LeaseTableRowProps) {
         )}
       </td>
       <td>
-        <JobCell id={lease.id} name={lease.name} />
+        <JobCell id={lease.id} name={lease.name} worker={lease.worker} />
       </td>
       <td className={classNames(styles.queue, table.muted)}>
         <TwoLineText text={lease.queue} />

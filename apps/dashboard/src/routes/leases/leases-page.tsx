@@ -2,7 +2,6 @@ import type { LeasesResponse } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
 import { useFeature } from '../../api/meta.js';
-import { overviewQuery } from '../../api/overview.js';
 import { processesQuery } from '../../api/workers.js';
 import table from '../../components/data/table.module.css';
 import { EmptyState } from '../../components/feedback/empty-state.js';
@@ -19,6 +18,7 @@ import { Panel } from '../queue/panel.js';
 import { ExpiryCauses } from './expiry-causes.js';
 import { ExpiryChart } from './expiry-chart.js';
 import { ExpiryTable } from './expiry-table.js';
+import { IdleQueues } from './idle-queues.js';
 import { LeaseTable } from './lease-table.js';
 import styles from './leases.module.css';
 import { leasesText } from './leases-text.js';
@@ -30,7 +30,7 @@ export default function LeasesPage() {
     <>
       <PageHeader
         title={leasesText.title}
-        note={leases.data === undefined ? undefined : leasesText.note(leases.data.leases.length)}
+        note={leases.data === undefined ? undefined : leasesText.note(leases.data.total)}
       >
         <RangePicker />
       </PageHeader>
@@ -53,22 +53,25 @@ function Leases({ response }: { readonly response: LeasesResponse }) {
   useShortcuts({ j: () => move(1), k: () => move(-1) });
   return (
     <div ref={page}>
-      <Expiries expiries={response.expiries} />
+      <Expiries {...response} />
       <Workers />
       <h2 className={styles.heading}>{leasesText.live}</h2>
-      <LeaseTable leases={response.leases} nowMs={response.serverTimeMs} empty={<NoLeases />} />
+      {response.total > response.leases.length && (
+        <p className={styles.note}>{leasesText.firstLeases(response.leases.length, response.total)}</p>
+      )}
+      <LeaseTable leases={response.leases} nowMs={response.serverTimeMs} empty={<IdleQueues {...response} />} />
     </div>
   );
 }
 
-function Expiries({ expiries }: Pick<LeasesResponse, 'expiries'>) {
+function Expiries({ expiries, moreExpiries }: LeasesResponse) {
   return (
     <div className={styles.expiries}>
       {expiries.length === 0 ? (
         <Panel title={leasesText.noExpiries} note={leasesText.expiriesNote} />
       ) : (
         <>
-          <ExpiryCauses expiries={expiries} />
+          <ExpiryCauses expiries={expiries} moreExpiries={moreExpiries} />
           <ExpiryTable expiries={expiries} />
         </>
       )}
@@ -88,36 +91,14 @@ function Workers() {
       <QueryBoundary query={workers} loading={<Skeleton rows={2} label={leasesText.workersLoading} />}>
         {(response) => (
           <div className={table.frame}>
-            {response.processes.length === 0 ? <NoWorkers /> : <WorkerTable processes={response.processes} />}
+            {response.processes.length === 0 ? (
+              <EmptyState title={leasesText.noWorkers}>{leasesText.noWorkersNote}</EmptyState>
+            ) : (
+              <WorkerTable processes={response.processes} />
+            )}
           </div>
         )}
       </QueryBoundary>
     </section>
-  );
-}
-
-function NoWorkers() {
-  const ready = useReadyCount();
-  return (
-    <div className={ready > 0 ? styles.stalled : undefined}>
-      <EmptyState title={leasesText.noWorkers}>{leasesText.noWorkersNote(ready)}</EmptyState>
-    </div>
-  );
-}
-
-/** The number of ready jobs in queues that are not paused. */
-function useReadyCount(): number {
-  const totals = useQuery(overviewQuery(useRefresh(SLOW_REFRESH_MS))).data?.totals;
-  return (totals?.counts.ready ?? 0) - (totals?.pausedReady ?? 0);
-}
-
-/** Having no leases is normal if no job is ready. Otherwise it suggests that workers are missing. */
-function NoLeases() {
-  const ready = useReadyCount();
-  if (ready === 0) return <EmptyState title={leasesText.emptyTitle}>{leasesText.emptyNote}</EmptyState>;
-  return (
-    <div className={styles.stalled}>
-      <EmptyState title={leasesText.stalledTitle}>{leasesText.stalledNote(ready)}</EmptyState>
-    </div>
   );
 }

@@ -1,4 +1,4 @@
-import type { HistoryResponse, LeaseExpiry } from '@holdfast/contract';
+import type { HistoryResponse, IdleQueue, LimitScope, LostLease } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration } from '../../format/time.js';
 
@@ -20,14 +20,21 @@ export const leasesText = {
   extended: (times: number) => (times === 0 ? '–' : formatCount(times)),
   emptyTitle: 'No jobs are running',
   emptyNote: 'A lease appears here while a worker runs a job.',
-  stalledTitle: 'Jobs are ready, but none are running',
-  stalledNote: (ready: number) =>
-    `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
+  firstLeases: (shown: number, total: number) =>
+    `The ${formatCount(shown)} of ${formatCount(total)} that expire first.`,
+  idle: {
+    title: 'Jobs are ready, but none are running',
+    ready: (count: number, queue: string) => `${formatNoun(count, 'ready job')} in ${queue}`,
+    hold: describeHold,
+    noHolds: 'No pause or limit holds this queue.',
+    example: 'Show a job',
+    more: (count: number) => `Ready jobs also wait in ${formatNoun(count, 'other queue')}.`,
+  },
   expiries: 'Lost leases',
   expiriesNote:
     'A worker holds a lease on each job that it runs. The lease is lost if the worker crashes or stops renewing it.',
   expiryColumns: {
-    when: 'When',
+    when: 'Last seen',
     job: 'Job',
     queue: 'Queue',
     worker: 'Worker',
@@ -39,10 +46,7 @@ export const leasesText = {
   workersNote: 'Recently active workers, by process.',
   workersLoading: 'Loading workers',
   noWorkers: 'No recently active workers',
-  noWorkersNote: (ready: number) =>
-    ready === 0
-      ? 'A worker appears here once it polls for jobs.'
-      : `${formatNoun(ready, 'job')} could start. Check that a worker is running for each queue.`,
+  noWorkersNote: 'A worker appears here once it polls for jobs.',
   workerColumns: { process: 'Process', status: 'Status', queues: 'Queues', busy: 'Busy slots', seen: 'Last seen' },
   status: { running: 'Running', stopped: 'Stopped', unresponsive: 'Unresponsive', crashed: 'Crashed' },
   paused: 'Paused',
@@ -72,6 +76,9 @@ export const leasesText = {
     },
   },
   lost,
+  moreExpiries: 'Only the latest are listed, so more may have been lost.',
+  lastSeen: 'Last seen',
+  noticed: (delayMs: number) => `Noticed ${formatDuration(delayMs)} later`,
   queueList,
   next: { scheduled: 'retrying', dead: 'dead' },
   noExpiries: 'No leases were lost in this time range',
@@ -87,10 +94,41 @@ function lostTotal({ leaseExpiries, interruptedLeases = 0 }: HistoryResponse['to
   return parts.filter(Boolean).join(', ') || undefined;
 }
 
-function lost(expiries: readonly LeaseExpiry[]): string {
+function lost(expiries: readonly LostLease[], isPartial: boolean): string {
   const where = queueList(expiries.map(({ queue }) => queue));
   const dead = expiries.filter((expiry) => expiry.then === 'dead').length;
-  return `lost ${formatNoun(expiries.length, 'lease')} in ${where}.${dead > 0 ? ` ${formatNoun(dead, 'job')} died as a result.` : ''}`;
+  return `lost ${isPartial ? 'at least ' : ''}${formatNoun(expiries.length, 'lease')} in ${where}.${dead > 0 ? ` ${formatNoun(dead, 'job')} died as a result.` : ''}`;
+}
+
+function describeHold({ name, reason }: IdleQueue['holds'][number]): string {
+  switch (reason.kind) {
+    case 'queuePaused':
+      return `The queue was paused by ${reason.actor}.`;
+    case 'groupPaused':
+      return `The ${scopeName(reason.scope)} was paused by ${reason.actor}.`;
+    case 'rateLimited':
+      return `A rate limit holds the ${scopeName(reason.scope)}.`;
+    case 'concurrencyFull':
+      return `A concurrency limit holds the ${scopeName(reason.scope)}.`;
+    case 'behindInGroup':
+      return `The ordered ${scopeName(reason.scope)} waits for ${reason.jobState === 'dead' ? 'a dead' : 'an earlier'} job.`;
+    case 'noHandler':
+      if (reason.pausedWorkers) return 'The workers of this queue are paused.';
+      return reason.queueWorkers > 0
+        ? `No worker handles jobs named ${name}.`
+        : 'No worker is polling this queue. Check that one is running.';
+    case 'workersPaused':
+      return `The workers that handle ${name} are paused.`;
+    case 'storeDown':
+      return 'The store is unavailable.';
+    default:
+      return `The workers that handle ${name} are busy.`;
+  }
+}
+
+function scopeName(scope: LimitScope): string {
+  if (scope.kind === 'limiter') return `jobs of limiter ${scope.limiter}`;
+  return scope.kind === 'group' ? `group ${scope.group}` : 'queue';
 }
 
 function queueList(names: readonly string[]): string {

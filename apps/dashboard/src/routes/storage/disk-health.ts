@@ -65,7 +65,7 @@ export function typicalCommitMs(intervals: readonly Interval[]): number | undefi
 }
 
 /**
- * The newest commits, if they were much slower than is typical. A slow disk makes so few that they barely move the median.
+ * The newest commits, if they were much slower than is typical. A slow disk makes too few to move the median.
  * @param intervals Oldest first.
  */
 export function slowdownOf(intervals: readonly Interval[], typicalMs = Infinity): HealthFacts['slowdown'] {

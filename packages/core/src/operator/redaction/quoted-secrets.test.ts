@@ -67,10 +67,10 @@ it("hides a secret of the payload in progress, in a step's value and in the resu
   const { id } = await queue.enqueue('parent', { password: SECRET });
   await clock.advance(10_000);
 
-  const { jobs } = new Operator({ store, clock, warn() {} }).views;
+  const { jobs, leases } = new Operator({ store, clock, warn() {} }).views;
   const views = {
     steps: await jobs.steps(id, {}),
-    leases: await jobs.leases(),
+    leases: await leases.show(),
     list: await jobs.list({ state: 'leased', preview: true }),
   };
   expect(JSON.stringify(views.steps)).toContain('Used [redacted] and [redacted]');

@@ -9,16 +9,14 @@ import type {
   JobStore,
   JobsQuery,
   JobsResponse,
-  LeasesResponse,
   Payload,
   ShownStep,
   StepsResponse,
   WhyReason,
 } from '@holdfast/contract';
-import { errorKind, isInternalQueue, STORE_LIMITS } from '@holdfast/contract/internal';
+import { errorKind, isInternalQueue } from '@holdfast/contract/internal';
 import { JobDependencies } from '../../flows/job-dependencies.js';
 import { readRunningSteps } from '../../history/current-work.js';
-import { type IncidentQuery, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { Flows } from '../../producer/start-flows.js';
 import { cancelledRunsOf } from '../../worker/attempts/cancelled-runs.js';
 import type { FilterQuery } from '../checks/job-filters.js';
@@ -39,8 +37,6 @@ import { withMemberRetention } from './member-retention.js';
 import { SharedQueries } from './shared-queries.js';
 import { shownJob } from './shown-job.js';
 import { whyFacts, whyNotRunning } from './why-not-running.js';
-
-const LEASES_SHOWN_MAX = 1000;
 
 interface JobReaderParts extends JobListParts {
   readonly limits: LimitReader;
@@ -124,19 +120,6 @@ export class JobReader {
 
   countByStep(queue: string): Promise<StepCounts> {
     return this.#stepCounts.get(queue, () => countByStep(this.#parts.store, queue));
-  }
-
-  /** The running jobs and recent lease expiries of the application's queues. */
-  async leases(range: IncidentQuery = {}): Promise<Omit<LeasesResponse, 'serverTimeMs'>> {
-    const { store, redacted } = this.#parts;
-    const [leases, expired, interrupted] = await Promise.all([
-      store.leases(LEASES_SHOWN_MAX),
-      readLeaseExpiries(store, { ...range, limit: STORE_LIMITS.leaseExpiriesKept }),
-      readLeaseExpiries(store, range, 'leaseInterrupted'),
-    ]);
-    const expiries = [...expired, ...interrupted].sort((one, other) => other.atMs - one.atMs);
-    const isShown = ({ queue }: { readonly queue: string }) => !isInternalQueue(queue);
-    return { leases: await redacted.leases(leases.filter(isShown)), expiries };
   }
 
   /** @returns the records of the file */

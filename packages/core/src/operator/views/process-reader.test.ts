@@ -52,6 +52,17 @@ it('shows a killed process as unresponsive until its crash is recorded', async (
   expect([await statuses(), await causes()]).toEqual([['web:1 crashed'], ['processEnded']]);
 });
 
+it('dates a long lease by the presence of its crashed process, which is renewed more often', async () => {
+  const { clock, store, reader, run, record } = setUp();
+  const startMs = clock.now();
+  await run('web:1/mail', 600_000);
+  await clock.advance(600_000);
+  const explain = async () => reader.explain(await store.leaseExpiries());
+  expect(await explain()).toMatchObject([{ atMs: startMs, noticedAtMs: startMs + 600_000 }]);
+  await record('crashed', startMs + 90_000);
+  expect(await explain()).toMatchObject([{ atMs: startMs + 90_000 }]);
+});
+
 it('distinguishes a restarted container from its predecessor with the same host and id', async () => {
   const { clock, poll, run, record, statuses, causes } = setUp();
   const killedAtMs = clock.now();

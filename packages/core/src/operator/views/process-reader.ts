@@ -2,13 +2,13 @@ import type {
   Clock,
   JobStore,
   LeaseExpiry,
-  LeasesResponse,
+  LostLease,
   ProcessIdentity,
   WorkerProcess,
   WorkerSummary,
 } from '@holdfast/contract';
 import { knowsWorkers, logReport, STORE_LIMITS } from '@holdfast/contract/internal';
-import { readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
+import { lostAtMs, readIncidents, readLeaseExpiries } from '../../history/incidents/incident-table.js';
 import { processOf } from '../../history/incidents/losses.js';
 import { type PausedWorker, readPausedWorkers, stillPaused } from '../../history/paused-workers.js';
 import { MINUTE_MS } from '../../history/slots.js';
@@ -88,17 +88,21 @@ export class ProcessReader {
     return processes.sort((one, other) => STATUSES.indexOf(one.status) - STATUSES.indexOf(other.status));
   }
 
-  /** Adds the process of each expiry, and the cause if that process has crashed. */
-  async explain(expiries: readonly LeaseExpiry[]): Promise<LeasesResponse['expiries']> {
+  /** Dates lost leases by their last sign of life, newest first, and adds their processes and whether those crashed. */
+  async explain(expiries: readonly LeaseExpiry[]): Promise<LostLease[]> {
     // A log reports the cause itself.
     const needsCauses = expiries.length > 0 && this.#store.capabilities.kind !== 'log';
     const ends = needsCauses ? await this.#readEnds(0) : [];
-    return expiries.map((expiry) => {
+    const explained = expiries.map((expiry): LostLease => {
       const process = processOf(expiry.worker);
       const end = ends.find(({ name, lastSeenAtMs }) => name === process && lastSeenAtMs <= expiry.atMs);
       const isCrash = end?.status === 'crashed' && (!end.isReplaced || expiry.atMs < end.recordedAtMs + MINUTE_MS);
-      return { ...expiry, process, ...(isCrash && { cause: 'processEnded' }) };
+      const { lastSeenAtMs: _, ...lease } = expiry;
+      // A long lease is renewed less often than the presence of its process.
+      const atMs = isCrash ? Math.max(expiry.lastSeenAtMs ?? 0, end.lastSeenAtMs) : lostAtMs(expiry);
+      return { ...lease, atMs, noticedAtMs: expiry.atMs, process, ...(isCrash && { cause: 'processEnded' }) };
     });
+    return explained.sort((one, other) => other.atMs - one.atMs);
   }
 
   /** A log pings its processes. The claim of a frozen one keeps waiting, so its workers seem healthy. */

@@ -11,8 +11,6 @@ export class LeasesController extends OperatorController {
   @Get()
   async show(@Req() request: AdminRequest, @Res() response: unknown): Promise<void> {
     const range = validate(LEASES_QUERY, request.query, 'query');
-    const { jobs, processes } = this.operator.views;
-    const { leases, expiries } = await jobs.leases(range);
-    this.reply.json<LeasesResponse>(response, { leases, expiries: await processes.explain(expiries) });
+    this.reply.json<LeasesResponse>(response, await this.operator.views.leases.show(range));
   }
 }

@@ -394,7 +394,7 @@ export const API_ROUTES: readonly ApiRoute[] = [
   described(
     get('leases', 'List current and recently expired leases', 'LeasesResponse', LEASES_QUERY),
     `Lists the 1,000 leases that end first, and the last 200 expiries in the range. On a log, \`expiries\` also has the
-    leases that ended with their process.`,
+    last 1,000 leases that ended with their process. If no job is running, \`idleQueues\` says what holds the ready jobs.`,
   ),
   get('storage', "Get the store's size, compaction, recovery and sharing", 'StorageResponse'),
   described(
