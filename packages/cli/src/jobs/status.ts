@@ -140,6 +140,7 @@ function printProblems(
     for (const each of [problem, ...problems.filter(({ partOf }) => partOf === problem.id)]) {
       const label = each === problem ? severity : 'related';
       out.line(`  ${label.padEnd(10)}${problemText(each)}`, each === problem ? TONES[severity] : undefined);
+      if (each.beganAtMs !== undefined) out.line(`${' '.repeat(12)}Began at ${timeText(each.beganAtMs)}`);
       if (each.command !== undefined) out.line(`${' '.repeat(12)}${each.command}`);
     }
   }

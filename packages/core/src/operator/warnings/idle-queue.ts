@@ -125,7 +125,7 @@ async function idleFinding(
     oldestReadyAtMs: Math.min(oldestDueAtMs(summary), nowMs),
     ...(examples.length === 0 && summary.overdue && { path: queuePath(queue) }),
     isEarly: configured(facts, 'idleMs', queue) === undefined && !(await isLasting()),
-    text: describeIdleness(facts, summary, examples),
+    text: describeIdleness(facts, summary, examples, subject),
     cause,
     alert: {
       ...alert,
@@ -135,10 +135,11 @@ async function idleFinding(
   };
 }
 
-function describeIdleness(facts: Facts, summary: QueueSummary, examples: readonly Waiting[]): string {
+function describeIdleness(facts: Facts, summary: QueueSummary, examples: readonly Waiting[], subject?: string): string {
   const { nowMs, abandonedQueues } = facts;
   const [example] = examples;
-  if (example && isBusy(facts, summary))
+  // The queue's count would include jobs of other names, which the link does not list.
+  if (example && subject !== undefined)
     return `A job in ${summary.name} has waited ${duration(nowMs - example.job.runAtMs)}. ${example.cause}`;
   const ofQueue = `No job is running in ${summary.name}. ${describeBacklog(facts, summary, examples)}`;
   const jobs = facts.queues.some(({ overdue }) => overdue) ? 'ready or overdue jobs' : 'ready jobs';
