@@ -109,7 +109,8 @@ test('a retry warns of a final failure, and an admin retries only that step', { 
     await dialog.getByRole('button', { name: /^Retry 1/ }).click();
     await expect.poll(() => store.job(second.id)).toMatchObject({ state: 'completed' });
     await page.goto(`${url}activity`);
-    await expect(page.getByText('with failed steps reset')).toBeVisible();
+    for (const name of ['Operations', 'Audit trail'])
+      await expect(page.getByRole('table', { name }).getByText('with failed steps reset')).toBeVisible();
   } finally {
     await worker.close({ graceMs: 0 });
   }

@@ -13,7 +13,7 @@ import { newestOf, type StoredRecord } from '../records/records.js';
 import type { ErrorGroups } from '../redaction/error-groups.js';
 import type { Redaction, StoredLabel } from '../redaction/redaction.js';
 import type { RetryGroupReader } from '../views/retry-group-reader.js';
-import { actionTarget, excludedIds, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
+import { actionTarget, filterOf, type Plan, predatesFailover } from './bulk-plan.js';
 import { DiedAgain } from './died-again.js';
 import { expireOperationJobs } from './operation-jobs.js';
 import {
@@ -277,9 +277,8 @@ export class BulkOperations {
    * have read the previous requested state.
    */
   async enqueueRun(id: string, record: OperationRecord): Promise<void> {
-    // 0.5.0 would fail on this filter or change the excluded jobs, but does not claim the second name.
-    const isPlain = filterOf(record)?.operation === undefined && excludedIds(record).size === 0;
-    const name = isPlain ? 'run' : 'runSubset';
+    // Release 0.5.0 cannot run the operations of this namespace, and does not claim their name.
+    const name = namespaceOf(record) === NAMESPACES.subset ? 'runSubset' : 'run';
     const job = { queue: RUNS_QUEUE, name, payload: JSON.stringify({ id }), maxAttempts: null };
     const backoff = { kind: 'fixed', baseMs: 1000, jitter: 'none' } as const;
     const dedupe = { key: id, onConflict: 'runOnceMore' } as const;

@@ -19,14 +19,14 @@ export const NAMESPACES = {
   extended: 'holdfast.operations.extended',
   timed: 'holdfast.operations.timed',
   retries: 'holdfast.operations.retries',
-  except: 'holdfast.operations.except',
+  subset: 'holdfast.operations.subset',
 } as const;
 const PLAIN_ACTIONS: readonly string[] = ['redrive', 'runNow', 'cancel', 'remove', 'drain', 'reprioritise', 'transfer'];
 
 export function namespaceOf(target: BulkTarget): string {
-  // Release 0.5.0 does not read this namespace, so it cannot resume such an operation and ignore its exclusions.
-  if (excludedIds(target).size > 0) return NAMESPACES.except;
   const filter = filterOf(target) ?? {};
+  // Release 0.5.0 would ignore the exclusions, or fail on the filter. It does not read this namespace.
+  if (excludedIds(target).size > 0 || filter.operation !== undefined) return NAMESPACES.subset;
   if (needsRetrySearch(filter)) return NAMESPACES.retries;
   if (filtersByDuration(filter)) return NAMESPACES.timed;
   const { act } = target;
