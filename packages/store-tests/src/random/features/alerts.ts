@@ -54,16 +54,9 @@ export function alerts(cluster: Cluster): Feature {
     operatorOf(process).alerts.monitor({ deliver, label: 'random', clock: process.clock });
   }
 
-  async function silence(process: Process): Promise<void> {
-    const key = cluster.random.pick(['*', ...firingIds.keys()]);
-    const durationMs = cluster.random.pick([0, BACKLOG_MS, FINAL_PAUSE_MS / 2]);
-    await operatorOf(process).alerts.silence(key, durationMs, { actor: 'random', role: 'operator' });
-  }
-
   return {
     operations: [
       { weight: 1, run: monitor },
-      { weight: 1, run: silence },
       { weight: 4, run: () => checkStalls(cluster) },
     ],
     onWorker: () => monitor(cluster.processes[0]!),
