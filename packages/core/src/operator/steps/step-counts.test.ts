@@ -8,9 +8,11 @@ const HOUR_MS = 3_600_000;
 const RETRIES = { maxAttempts: 5, backoff: { kind: 'fixed', baseMs: HOUR_MS, jitter: 'none' } } as const;
 
 function setUp() {
+  let runs = 0;
   const fixture = stepFixture((step, { name, attempt }) => {
     const ship = (parcel = 'ship') => step.run(parcel, fail, RETRIES);
     if (name === 'plain' || (name === 'both' && attempt === 1)) fail();
+    if (name === 'failsLater' && runs++ > 0) fail();
     if (name === 'sleeps') return step.sleep('rest', HOUR_MS);
     return name === 'parallel' ? Promise.all([ship('a'), ship('b')]) : ship();
   });
@@ -40,6 +42,14 @@ describe('retrying jobs', () => {
 
     expect(await actions.selection.apply(await actions.selection.plan('cancel', { filter: filter! }), BY)).toBe(4);
     expect(await totals()).toMatchObject({ retrying: 0, counts: { scheduled: 2 } });
+  });
+
+  it('are counted once if an attempt fails before it reaches the step that is being retried', async () => {
+    const { add, advance, totals } = setUp();
+    await add('delayed', 1, 9 * HOUR_MS);
+    await add('failsLater');
+    await advance(HOUR_MS);
+    expect((await totals()).retrying).toBe(1);
   });
 
   it('are never in another state', async () => {

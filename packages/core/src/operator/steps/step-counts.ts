@@ -85,7 +85,7 @@ export async function countStepRetries(store: JobStore): Promise<Map<string, num
   const { records, total = records.length } = await firstRecords<FailingStep>(store, stepKeys.failure(''), true);
   const ids = records.map(({ jobId }) => jobId);
   const scheduled = (await withStates(store, [...new Set(ids)])).filter(({ state }) => state === 'scheduled');
-  const progress = await readProgress(store, scheduled);
+  const progress = await readProgress(store, await withoutAttempted(store, scheduled));
   const counts = new Map<string, number>();
   for (const { jobId, queue, step } of records) {
     const { attempt, unfinished } = progress.get(jobId) ?? {};
@@ -94,6 +94,15 @@ export async function countStepRetries(store: JobStore): Promise<Map<string, num
     counts.set(queue, (counts.get(queue) ?? 0) + total / records.length);
   }
   return counts;
+}
+
+/** An attempt that fails before its first step leaves no trace in the head. Only the newest jobs are checked for one. */
+async function withoutAttempted(store: JobStore, jobs: ListedJob[]): Promise<ListedJob[]> {
+  if (jobs.length === 0) return jobs;
+  const page = { limit: STORE_LIMITS.pageRowsMax, scanMax: SAMPLE_JOBS_MAX };
+  const { rows } = await store.browse({ state: 'scheduled', attemptsMin: 1 }, page);
+  const attempted = new Set(rows.map(({ id }) => id));
+  return jobs.filter(({ id }) => !attempted.has(id));
 }
 
 export function withStepRetries(queues: readonly QueueSummary[], counts?: ReadonlyMap<string, number>): QueueSummary[] {
