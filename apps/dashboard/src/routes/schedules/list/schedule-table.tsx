@@ -73,7 +73,7 @@ function LastOutcome({ outcome }: { readonly outcome: ShownTickOutcome }) {
     <span className={styles.outcome}>
       <span>{kind === 'skipped' || kind === 'missed' ? text[kind] : <OutcomeJobState outcome={outcome} />}</span>
       <span className={table.muted}>
-        <Age atMs={outcome.atMs} /> {text.ago}
+        <Age atMs={outcome.tickAtMs} /> {text.ago}
       </span>
     </span>
   );
