@@ -29,6 +29,7 @@ async function fill(store: JobStore): Promise<string> {
   const queue = new Queue('shop', { store, defaults: { maxAttempts: 1 } });
   await queue.pauseGroup('paused');
   for (const name of Object.keys(handlers)) await queue.enqueue(name, null);
+  const completed = await queue.enqueue('succeeds', null);
   await queue.enqueue('fails', null, RETRIES);
   await queue.enqueue('fails', null, { delayMs: HOUR_MS });
   await queue.enqueue('fails', null, { group: 'paused' });
@@ -41,9 +42,12 @@ async function fill(store: JobStore): Promise<string> {
   await flows.enqueue(after({}));
   const { id } = await flows.enqueue(after(RETRIES));
   const worker = startWorker({ store, queue: 'shop', handlers });
-  const counts = { ready: 2, leased: 0, scheduled: 9, completed: 1, dead: 4, cancelled: 1 };
+  for (const event of ['failed', 'dead', 'stepFailed'] as const) worker.on(event, () => {});
+  const counts = { ready: 2, leased: 0, scheduled: 9, completed: 2, dead: 4, cancelled: 1 };
   await expect.poll(async () => (await store.queues(['shop']))[0]?.counts).toEqual(counts);
   await worker.close();
+  // The history still counts its completion.
+  await store.remove({ ids: [completed.id] }, { actor: 'ada' });
   return id;
 }
 
@@ -56,8 +60,10 @@ async function open(page: Page, href: string): Promise<void> {
 function figuresOn(page: Page): Promise<{ href: string; count: number }[]> {
   return page.locator('a[href*="/jobs"], a[href*="/dead"]').evaluateAll((links: HTMLAnchorElement[]) =>
     links.flatMap(({ href, textContent }) => {
-      const [, count] = /^\D*(\d+)\D*$/.exec(textContent) ?? [];
-      return count === undefined || href.includes('job=') ? [] : { href, count: Number(count) };
+      // A link with `job` opens one job, and shows its id or age.
+      const alone = href.includes('job=') ? null : /^\D*(\d+)\D*$/.exec(textContent);
+      const [, count] = /(\d+)\s(?:dead |retrying )?jobs?\b/.exec(textContent) ?? alone ?? [];
+      return count === undefined ? [] : { href, count: Number(count) };
     }),
   );
 }

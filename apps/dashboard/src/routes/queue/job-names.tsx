@@ -131,6 +131,6 @@ function columnsOf({ names }: QueueStatisticsResponse, history: HistoryResponse)
   return [
     ...(history.recording ? [count('completed'), count('failed')] : []),
     { ...runTime('p50'), optional: true },
-    runTime('p95'),
+    { ...runTime('p95'), optional: history.recording },
   ];
 }

@@ -1,10 +1,4 @@
-import type {
-  DurationPercentiles,
-  QueueStatisticsResponse,
-  QueueTimings,
-  RecentError,
-  WorkerProcess,
-} from '@holdfast/contract';
+import type { DurationPercentiles, QueueStatisticsResponse, QueueTimings, WorkerProcess } from '@holdfast/contract';
 import { formatCount, formatNoun } from '../../format/number.js';
 import { formatDuration, formatMoment } from '../../format/time.js';
 
@@ -51,10 +45,8 @@ export const queueText = {
     retainedJobs: (count: number) => `${formatCount(count)} retained`,
     evicted: (count: number) => `${formatCount(count)} deleted at the limit`,
   },
-  errorImpact: ({ dead, retrying, jobName }: RecentError, isPartial: boolean) => {
-    const jobs = [dead > 0 && formatNoun(dead, 'dead job'), retrying > 0 && formatNoun(retrying, 'retrying job')];
-    return `${isPartial ? 'At least ' : ''}${jobs.filter(Boolean).join(' and ')} (${jobName})`;
-  },
+  errorImpact: (count: number, state: 'retrying' | 'dead', isPartial: boolean) =>
+    `${isPartial ? 'At least ' : ''}${formatNoun(count, `${state} job`)}`,
   jobs: {
     title: 'Recent jobs',
     loading: 'Loading jobs',
