@@ -44,7 +44,7 @@ it('follows the local clock when daylight saving time ends', () => {
 it('includes the date unless the time is today', () => {
   showTimesIn('utc');
   const nowMs = Date.UTC(2026, 10, 30, 10);
-  expect(formatMoment(nowMs - 60_000, nowMs)).toBe('09:59:00');
-  expect(formatMoment(nowMs + 86_400_000, nowMs)).toBe('1 Dec 2026, 10:00:00');
+  expect(formatMoment(nowMs - 60_000, nowMs)).toBe('09:59:00 UTC');
+  expect(formatMoment(nowMs + 86_400_000, nowMs)).toBe('1 Dec 2026, 10:00:00 UTC');
   showTimesIn('local');
 });

@@ -50,11 +50,10 @@ export function formatClock(atMs: number): string {
   return isTime(atMs) ? formats.clock.format(atMs) : String(atMs);
 }
 
-/** Formats a time of day, adding the date unless it is today. */
+/** Formats a time of day with its zone, adding the date unless it is today. */
 export function formatMoment(atMs: number, nowMs: number): string {
-  if (!isTime(atMs)) return String(atMs);
-  const day = formats.day.format(atMs);
-  return day === formats.day.format(nowMs) ? formatClock(atMs) : `${day}, ${formatClock(atMs)}`;
+  const isToday = isTime(atMs) && formats.day.format(atMs) === formats.day.format(nowMs);
+  return isToday ? formats.zonedClock.format(atMs) : formatDateTime(atMs);
 }
 
 /** Formats a time for chart axes: `10:41`. */
