@@ -13,7 +13,7 @@ export const queueText = {
         .slice(0, 3)
         .map(({ name, jobs }) => `${formatCount(jobs)} in ${name}`)
         .join(', '),
-    note: 'The steps at which jobs are unfinished. A job is counted at each of its parallel steps that is being retried.',
+    note: 'The steps that have unfinished jobs. A job counts at each of its parallel steps that is being retried.',
     partialNote: (sampled: number | undefined) =>
       sampled === undefined
         ? 'Only the steps with the most jobs are listed.'

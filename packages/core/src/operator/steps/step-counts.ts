@@ -96,7 +96,7 @@ export async function countStepRetries(store: JobStore): Promise<Map<string, num
   return counts;
 }
 
-/** An attempt that fails before its first step leaves no trace in the head. Only the newest jobs are checked for one. */
+/** An attempt that fails before its first step does not write the head. Only the newest jobs are checked. */
 async function withoutAttempted(store: JobStore, jobs: ListedJob[]): Promise<ListedJob[]> {
   if (jobs.length === 0) return jobs;
   const page = { limit: STORE_LIMITS.pageRowsMax, scanMax: SAMPLE_JOBS_MAX };
