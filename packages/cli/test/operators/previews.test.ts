@@ -70,7 +70,7 @@ async function allJobs(store: JobStore): Promise<Map<JobId, JobDetail>> {
 
 /** A deleted job has none. */
 function operatorActs(job: JobDetail | undefined): number | undefined {
-  return job?.acts.filter(({ actor }) => actor === 'ada').length;
+  return job?.acts.filter(({ actor }) => actor.startsWith('ada')).length;
 }
 
 /** The actions that leave jobs unfinished come first, so that each has some to skip. */
@@ -108,12 +108,14 @@ it.for(SETUPS)(
     const imports = [HoldfastModule.registerQueue({ name: 'ordered', groups: { ordered: true } })];
     const { get, post } = await serve(deployment, { imports });
 
-    async function run(target: BulkTarget) {
-      const { plan, planId } = await post('bulk/plans', { ...target, allowNewQueue: true });
+    async function run(target: BulkTarget, round: number) {
+      // Each actor has a rate limit.
+      const send = (path: string, body: object) => post(path, body, { 'x-actor': `ada-${round}` });
+      const { plan, planId } = await send('bulk/plans', { ...target, allowNewQueue: true });
       if (plan.eligible === 0) return { plan };
-      const { id } = (await post('bulk/operations', { planId, reason: 'test', ratePerSecond: 10_000 })).operation;
+      const { id } = (await send('bulk/operations', { planId, reason: 'test', ratePerSecond: 10_000 })).operation;
       const read = async () => (await get(`bulk/operations/${id}`)).operation;
-      await vi.waitUntil(async () => (await read()).endedAtMs, { interval: 10 });
+      await vi.waitUntil(async () => (await read()).endedAtMs, { interval: 25 });
       return { plan, operation: await read() };
     }
 
@@ -123,7 +125,7 @@ it.for(SETUPS)(
       for (const act of actions(random)) {
         const before = await allJobs(store);
         const selection = selectionOf(act, [...before.keys()], random);
-        const { plan, operation } = await run({ act, selection });
+        const { plan, operation } = await run({ act, selection }, round);
         const after = await allJobs(store);
         const changed = [...before.values()].filter((job) => operatorActs(job) !== operatorActs(after.get(job.id)));
         const label = `With the seed ${seed}, ${JSON.stringify({ act, selection, plan })}`;
