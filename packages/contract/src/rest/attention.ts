@@ -19,7 +19,7 @@ export type AttentionItem = AttentionFact & {
   /** Present if the problem concerns one job name, or one of its steps. */
   readonly jobName?: string | undefined;
   readonly step?: string | undefined;
-  /** When jobs began to fail, to within 30 seconds. Absent for other problems, or if no record reaches that far back. */
+  /** When jobs began to fail, to within 30 seconds. Absent for other problems, or if no record is that old. */
   readonly beganAtMs?: number | undefined;
   /** The `id` of an earlier item that stands for the same problem. Skip such items to list each problem once. */
   readonly partOf?: string;

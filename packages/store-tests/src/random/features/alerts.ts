@@ -57,6 +57,7 @@ export function alerts(cluster: Cluster): Feature {
   return {
     operations: [
       { weight: 1, run: monitor },
+      { weight: 1, run: (process) => silence(cluster, process, [...firingIds.keys()]) },
       { weight: 4, run: () => checkStalls(cluster) },
     ],
     onWorker: () => monitor(cluster.processes[0]!),
@@ -73,6 +74,14 @@ export function alerts(cluster: Cluster): Feature {
       if (configured) await checkAreListed(operatorOf(cluster), stored);
     },
   };
+}
+
+function silence({ random }: Cluster, process: Process, keys: readonly string[]): void {
+  const key = random.pick(['*', ...keys]);
+  const durationMs = random.pick([0, BACKLOG_MS, FINAL_PAUSE_MS / 2]);
+  // A fault may keep the outcome out of the audit trail, which is a warning.
+  const operator = new Operator({ store: process.store, clock: process.clock, warn() {} });
+  process.spawn(() => operator.alerts.silence(key, durationMs, { actor: 'random', role: 'operator' }));
 }
 
 function checkParts(items: readonly AttentionItem[]): void {
