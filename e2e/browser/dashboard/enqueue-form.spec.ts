@@ -79,6 +79,7 @@ test.describe(() => {
   test.use({ expectedErrors: [/ERR_FAILED/] });
 
   test('an edited form survives a click outside and a lost response, and enqueues one job', async ({ page, app }) => {
+    await page.setViewportSize({ width: 390, height: 700 });
     await page.route('**/api/v1/enqueue', (route) => route.fetch().then(() => route.abort()));
     await page.goto(`${app.url}jobs`);
     await page.getByRole('button', { name: 'Enqueue job' }).click();
@@ -94,6 +95,7 @@ test.describe(() => {
     await dialog.getByLabel('Payload').fill('{ "to": "second" }');
     await confirm.click();
     await expect(dialog.getByRole('alert')).toContainText('has not been sent again');
+    await expect(dialog.getByRole('alert')).toBeInViewport();
     await expectAccessible(page, 'the form after a lost response');
     await dialog.getByRole('button', { name: 'Go back' }).click();
     await page.getByRole('link', { name: /^Show job/ }).click();

@@ -35,7 +35,9 @@ function LiveOutcome({ attempts, cause }: { readonly attempts: readonly SentActi
   return (
     <>
       <strong>{title}.</strong> {outcome?.kind !== 'applied' && cause} {detail}{' '}
-      <Link href={link.href}>{link.label}</Link>
+      <Link className={styles.link} href={link.href}>
+        {link.label}
+      </Link>
     </>
   );
 }
@@ -70,11 +72,11 @@ export function LostBanner({ error, outcome, idempotent, onLeave, onSendAnyway }
       {!isApplied && error !== null && <VisibleText text={`${error.message} `} lines />}
       {detail} {!isApplied && idempotent && !onSendAnyway && `${lostText.safeToRepeat} `}
       {onLeave ? (
-        <Link href={link.href} onClick={onLeave}>
+        <Link className={styles.link} href={link.href} onClick={onLeave}>
           {link.label}
         </Link>
       ) : (
-        <a href={`${base}${link.href}`} target="_blank" rel="noreferrer">
+        <a className={styles.link} href={`${base}${link.href}`} target="_blank" rel="noreferrer">
           {link.label}
         </a>
       )}

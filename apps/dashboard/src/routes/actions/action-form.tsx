@@ -40,20 +40,18 @@ export function ActionForm(props: ActionFormProps) {
   const attempts = useAttempts({ error, idempotent, onSubmit, onClose });
   const busy = props.busy || attempts.phase === 'checking';
   const isReady = !busy && disabledReason === undefined;
-  const submit = () => isReady && void attempts.submit();
   const banner = useRef<HTMLDivElement>(null);
-  const hasFailed = attempts.phase === 'failed' || attempts.phase === 'heldBack';
-  // The confirm button of a long form is a screen away from the banner.
+  const submit = () => isReady && void attempts.submit(() => reveal(banner.current));
   useEffect(() => {
-    if (hasFailed && !busy) banner.current?.scrollIntoView({ block: 'nearest' });
-  }, [hasFailed, busy]);
+    if (error !== null) reveal(banner.current);
+  }, [error]);
   return (
     <form
       onSubmit={(event: FormEvent) => {
         event.preventDefault();
         submit();
       }}
-      onKeyDown={(event) => isSubmitChord(event) && submit()}
+      onKeyDown={(event) => onFormKey(event, submit)}
       onChange={attempts.onEdit}
     >
       <div ref={banner}>
@@ -77,6 +75,7 @@ export function ActionForm(props: ActionFormProps) {
         <Button onClick={onClose}>{dismiss}</Button>
         <Button
           type="submit"
+          onClick={(event) => event.detail > 1 && event.preventDefault()}
           variant={danger ? 'danger' : 'primary'}
           aria-disabled={!isReady}
           aria-describedby={disabledReason === undefined ? undefined : noteId}
@@ -123,6 +122,16 @@ export function InputField({ label, ...input }: { readonly label: string } & Inp
   );
 }
 
-function isSubmitChord(event: KeyboardEvent): boolean {
-  return event.key === 'Enter' && (event.ctrlKey || event.metaKey);
+/** The confirm button of a long form is a screen away from its banner. */
+function reveal(banner: HTMLElement | null): void {
+  banner?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Like a double click, a key that is held down must not confirm a conflict before the operator has read it. */
+function onFormKey(event: KeyboardEvent, submit: () => void): void {
+  if (event.key !== 'Enter') return;
+  const isChord = event.ctrlKey || event.metaKey;
+  if (!event.repeat) {
+    if (isChord) submit();
+  } else if (isChord || !(event.target instanceof HTMLTextAreaElement)) event.preventDefault();
 }

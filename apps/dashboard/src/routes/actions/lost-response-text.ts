@@ -1,6 +1,6 @@
 import type { LostOutcome } from '../../api/lost-actions.js';
 
-export interface OutcomeText {
+interface OutcomeText {
   readonly title: string;
   readonly detail: string;
   readonly link: { readonly label: string; readonly href: string };

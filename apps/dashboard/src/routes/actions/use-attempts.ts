@@ -50,13 +50,16 @@ export function useAttempts({ error, idempotent, onSubmit, onClose }: AttemptOpt
     onSubmit(id);
   };
 
-  const submit = async () => {
+  const submit = async (onHeldBack: () => void) => {
     if (lost.length > 0 && (isEdited || !idempotent)) {
       change({ phase: 'checking' });
       const found = outcome?.kind === 'applied' ? outcome : (await query.refetch()).data;
       if (!form.current.isOpen) return;
       if (found?.kind === 'applied' && !isEdited) return onClose();
-      if (hasArrived(found)) return change({ phase: 'heldBack' });
+      if (hasArrived(found)) {
+        change({ phase: 'heldBack' });
+        return onHeldBack();
+      }
     }
     change({ phase: 'sent', isEdited: false });
     send(requestId);

@@ -268,6 +268,11 @@ it('keeps the form after a conflict, and then expects what it has shown', async 
   const requests = mockApi({ 'GET meta': () => ({ body: meta }), [path]: () => ({ status: 409, body }) });
   await retryJob();
   expect((await screen.findByRole('alert')).textContent).toMatch(/"olga" has retried the job.*confirm again/);
+  // Neither the second half of a double click nor a held key confirms it.
+  fireEvent.click(screen.getByRole('button', { name: 'Retry' }), { detail: 2 });
+  fireEvent.keyDown(screen.getByRole('textbox'), { key: 'Enter', ctrlKey: true, repeat: true });
+  await act(async () => {});
+  expect(requests.filter(({ method }) => method === 'POST')).toHaveLength(1);
   await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
   const bodies = () => requests.filter(({ method }) => method === 'POST').map((request) => request.body);
   await waitFor(() => expect(bodies()).toEqual([{ expected: null }, { expected: { atMs: 7 } }]));
