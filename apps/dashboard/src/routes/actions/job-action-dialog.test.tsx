@@ -17,7 +17,9 @@ it.each([
   ['redrive', { total: 2, isHalfDone: true }, false],
 ] as const)('warns of a half-done job for %s with the steps %j: %s', async (action, steps, warns) => {
   mockApi({ 'GET meta': () => ({ body: { role: 'admin', actor: 'ada', version: '0', features: {} } }) });
-  renderInPage(<JobActionDialog request={{ kind: 'job', action, job: deadJob(), steps }} onClose={() => {}} />);
+  renderInPage(
+    <JobActionDialog request={{ kind: 'job', action, job: { ...deadJob(), acts: [] }, steps }} onClose={() => {}} />,
+  );
   await screen.findByRole('dialog');
   expect(screen.queryByText('This job is half done') !== null).toBe(warns);
 });
