@@ -44,7 +44,13 @@ it('imports into the queue that --queue names, and warns of one without a proces
 
   const warning = expect.stringContaining('No application has registered a processor for "mail"');
   expect(await holdfast(['import-bullmq', ...target, url, '--dry-run'])).toMatchObject({ code: 0, out: warning });
-  for (const values of [['mail='], ['mail=holdfast.activity'], ['post=mail'], ['mail=one', 'mail=other']])
+  for (const values of [
+    ['mail='],
+    ['mail=post '],
+    ['mail=holdfast.activity'],
+    ['post=mail'],
+    ['mail=one', 'mail=other'],
+  ])
     expect(await importInto(...target, ...values.flatMap((value) => ['--queue', value]))).toMatchObject({ code: 2 });
 
   const report = { code: 0, imported: 2, warnings: [], queues: [{ queue: 'mail', target: 'shop-mail' }] };

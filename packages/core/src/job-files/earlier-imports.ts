@@ -19,7 +19,7 @@ export async function isImportKeyHeld(store: JobStore, { job, key, id, dedupe }:
  * Finds the copies that no longer hold their import's key, and that the store would therefore accept a second time. A
  * job releases its key when it dies or is cancelled, and does not take it back when it is retried.
  *
- * Only a job's details have its key. So this lists each queue once, and reads the jobs whose payload has the right size.
+ * Only a job's details have its key, so this lists each queue once and reads the jobs with a matching payload size.
  */
 export class ReleasedKeys {
   readonly #store: JobStore;

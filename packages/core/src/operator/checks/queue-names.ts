@@ -45,7 +45,7 @@ export async function checkQueueName(
 }
 
 /**
- * Decides how actions treat a queue name. Only a name that nothing uses yet can be misspelled or have hidden characters.
+ * Decides how actions treat a queue name. A queue that is already in use may have any name.
  * @param stored The names of the store's queues, if the caller has read them.
  */
 export async function judgeQueueName(
