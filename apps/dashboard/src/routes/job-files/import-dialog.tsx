@@ -17,25 +17,25 @@ import styles from './job-files.module.css';
 interface ChosenFile {
   readonly id: number;
   readonly file?: File | undefined;
-  /** The file's new queues that resemble existing ones, once the operator has confirmed them. */
-  readonly confirmedQueues?: readonly string[] | undefined;
+  /** The operator's decision on the file's new queues that resemble existing ones. It outlasts each preview. */
+  readonly newQueues?: { readonly names: readonly string[]; readonly isConfirmed: boolean };
 }
 
 let lastFileId = 0;
 
 export default function ImportDialog({ onClose }: { readonly onClose: () => void }) {
-  const [{ id, file, confirmedQueues }, setChosen] = useState<ChosenFile>({ id: 0 });
+  const [{ id, file, newQueues }, setChosen] = useState<ChosenFile>({ id: 0 });
   const [includeFinished, setIncludeFinished] = useState(false);
   const [reason, setReason] = useState('');
   const { queue, allowNewQueue, isPending, problem, field } = useQueueField(importText.ownQueue);
-  const choices = { queue, includeFinished, newQueue: queue === '' ? confirmedQueues !== undefined : allowNewQueue };
+  const choices = { queue, includeFinished, newQueue: queue === '' ? !!newQueues?.isConfirmed : allowNewQueue };
   const formProblem = fileProblem(file) ?? problem;
   // Each preview uploads the whole file, so it waits until the name has been judged.
   const preview = useQuery(importPreviewQuery(formProblem === undefined && !isPending ? file : undefined, id, choices));
   const data = preview.isFetching || preview.isError ? undefined : preview.data;
   const upload = useImport();
   const send = useSubmitAction({ send: upload.mutateAsync, onSuccess: announce, onSuccessIfMounted: onClose });
-  const misspelled = queue === '' ? (confirmedQueues ?? data?.report.misspelledQueues) : undefined;
+  const misspelled = queue === '' ? (newQueues?.names ?? data?.report.misspelledQueues) : undefined;
   const choose = (chosen: File | undefined) => {
     upload.reset();
     setChosen({ id: ++lastFileId, file: chosen });
@@ -60,7 +60,7 @@ export default function ImportDialog({ onClose }: { readonly onClose: () => void
           <CheckboxField
             label={importText.createQueues(misspelled)}
             checked={choices.newQueue}
-            onChecked={(isChecked) => setChosen({ id, file, confirmedQueues: isChecked ? misspelled : undefined })}
+            onChecked={(isConfirmed) => setChosen({ id, file, newQueues: { names: misspelled, isConfirmed } })}
           />
         )}
         {preview.error && <ErrorView error={preview.error} onRetry={() => void preview.refetch()} />}
