@@ -10,7 +10,7 @@ import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName, visibleText } from '../../format/untrusted-text.js';
 import { SLOW_REFRESH_MS, useRefresh } from '../../live/refresh.js';
 import { filterSummary } from '../bulk/bulk-text.js';
 import { flowHref } from '../flows/flow-href.js';
@@ -136,7 +136,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
         <Link href={scheduleHref({ queue, key: schedule })} className={styles.id}>
           <VisibleText text={schedule} />
         </Link>{' '}
-        {activityText.inQueue(visibleText(queue))}
+        {activityText.inQueue(visibleName(queue))}
       </>
     );
   }
@@ -154,7 +154,7 @@ function EntryTarget({ target }: Pick<ActivityEntry, 'target'>) {
   }
   const words = [
     ...(ids === undefined ? [] : [activityText.ids(idsCount ?? ids.length)]),
-    ...(queue === undefined ? [] : [activityText.queue(visibleText(queue))]),
+    ...(queue === undefined ? [] : [activityText.queue(visibleName(queue))]),
     ...(filter === undefined ? [] : [filterSummary(filter, errorLabel, target.exceptCount)]),
     ...(operation === undefined ? [] : [activityText.operation(visibleText(operation))]),
   ];

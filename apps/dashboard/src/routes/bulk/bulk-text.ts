@@ -9,7 +9,7 @@ import {
 } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatAge, formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName, visibleText } from '../../format/untrusted-text.js';
 import { actionLabels } from '../actions/action-text.js';
 import { staleLabels } from '../actions/stale-text.js';
 import { jobsText } from '../jobs/jobs-text.js';
@@ -68,7 +68,7 @@ export const bulkText = {
     if (action.kind === 'drain') return `Cancel ${formatNoun(plan.eligible, 'waiting job')}`;
     if (action.kind === 'runNow') return `Run ${jobs} now`;
     if (action.kind === 'reschedule') return `Reschedule to ${formatDayAndMinute(action.runAtMs)}`;
-    if (action.kind === 'transfer') return `Move ${jobs} to ${visibleText(action.queue)}`;
+    if (action.kind === 'transfer') return `Move ${jobs} to ${visibleName(action.queue)}`;
     if (action.kind === 'reprioritise') return `Set the priority of ${jobs} to ${formatCount(action.priority)}`;
     return `${actionLabels[action.kind].verb} ${jobs}`;
   },
@@ -198,7 +198,7 @@ export function filterConditions(filter: JobFilter): readonly (readonly [name: s
   };
   return [
     ...Object.entries(texts).flatMap(([name, value]) =>
-      value === undefined ? [] : [[names[name] ?? name, visibleText(String(value))] as const],
+      value === undefined ? [] : [[names[name] ?? name, visibleName(String(value))] as const],
     ),
     ...(attemptsMin === undefined ? [] : [['attempts', `at least ${formatCount(attemptsMin)}`] as const]),
     ...Object.entries({ 'at least': durationMinMs, 'at most': durationMaxMs }).flatMap(([bound, ms]) =>

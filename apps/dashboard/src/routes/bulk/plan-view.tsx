@@ -2,6 +2,7 @@ import type { BulkAction, BulkPlanResponse, BulkTarget, JobFilter } from '@holdf
 import { Banner } from '../../components/feedback/banner.js';
 import { VisibleText } from '../../components/text/visible-text.js';
 import { formatCount } from '../../format/number.js';
+import { escapeOuterSpace } from '../../format/untrusted-text.js';
 import { useDeniedReason } from '../actions/action-button.js';
 import { FinalFailuresBanner } from '../actions/final-failures-banner.js';
 import { staleText, staleTotal } from '../actions/stale-text.js';
@@ -83,7 +84,7 @@ export function PlanView({ plan, action, onAction }: PlanViewProps) {
               {plan.queues.slice(0, QUEUES_SHOWN).map(({ queue, count }, index) => (
                 <span key={queue}>
                   {index > 0 && ', '}
-                  <VisibleText text={queue} /> {formatCount(count)}
+                  <VisibleText text={escapeOuterSpace(queue)} /> {formatCount(count)}
                 </span>
               ))}
               {plan.queues.length > QUEUES_SHOWN && ' …'}

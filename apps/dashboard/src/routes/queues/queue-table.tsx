@@ -10,7 +10,7 @@ import { Age } from '../../components/text/relative-time.js';
 import { TwoLineText } from '../../components/text/two-line-text.js';
 import { formatCount, formatRate } from '../../format/number.js';
 import { problemLine } from '../../format/problem.js';
-import { visibleText } from '../../format/untrusted-text.js';
+import { visibleName, visibleText } from '../../format/untrusted-text.js';
 import { historyText } from '../../history/history-text.js';
 import { describeRange } from '../../history/time-range.js';
 import { useKeepRange, useTimeRange } from '../../history/use-time-range.js';
@@ -151,7 +151,7 @@ function Count({ value, href, className }: { value: number; href: string; classN
 
 function Trend({ history }: { readonly history: NonNullable<QueueRow['history']> }) {
   const { range } = useTimeRange();
-  const label = `${visibleText(history.queue)}, ${describeRange(range)}: ${historyText.totals(history)}`;
+  const label = `${visibleName(history.queue)}, ${describeRange(range)}: ${historyText.totals(history)}`;
   // The last step is incomplete, and would look like a fall in throughput.
   const values = (key: keyof HistoryCounts) =>
     history.trend.slice(history.trend.findIndex(Boolean), -1).map((point) => point?.[key] ?? null);
