@@ -9,11 +9,11 @@ import {
 } from '@holdfast/contract';
 import { checkNewJobs, optionsOf, readOptions, STORE_LIMITS } from '@holdfast/contract/internal';
 import { type ImportSource, type InvalidLine, importLines, type ValidLine } from '../../job-files/import-lines.js';
-import { ImportWriter } from '../../job-files/import-writer.js';
 import type { QueueRules } from '../../queue-settings/rules/queue-rules.js';
 import { ruleReader } from '../../queue-settings/rules/rule-table.js';
 import { checkQueueName, judgeQueueName } from '../checks/queue-names.js';
 import { ImportWarnings } from './import-warnings.js';
+import { ImportWriter } from './import-writer.js';
 import { fitToCodec } from './line-payload.js';
 import { type CheckedLine, isFinished, LineSelector, type SelectedLine } from './line-selector.js';
 

@@ -1,8 +1,8 @@
 import type { ImportSkips, JobStore } from '@holdfast/contract';
 import { hasSameContent } from '../../job-files/content-hash.js';
-import { isImportKeyHeld, ReleasedKeys } from '../../job-files/earlier-imports.js';
 import type { InvalidLine, ValidLine } from '../../job-files/import-lines.js';
 import { readAhead } from '../../runtime/read-ahead.js';
+import { isImportKeyHeld, ReleasedKeys } from './earlier-imports.js';
 import { type OrderReader, orderReader } from './group-order.js';
 
 type SkipReason = keyof ImportSkips;

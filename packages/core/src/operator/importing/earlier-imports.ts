@@ -1,6 +1,6 @@
 import type { JobId, JobRow, JobStore } from '@holdfast/contract';
-import type { ValidLine } from './import-lines.js';
-import { jobDetails, matchingJobs } from './matching-jobs.js';
+import type { ValidLine } from '../../job-files/import-lines.js';
+import { jobDetails, matchingJobs } from '../../job-files/matching-jobs.js';
 
 /** For this long after its import, a repeated import skips a completed job even if retention has deleted it. */
 export const DEDUPE_MS = 30 * 86_400_000;

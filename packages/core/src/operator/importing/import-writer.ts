@@ -1,7 +1,7 @@
 import type { JobStore, NewJob } from '@holdfast/contract';
-import { readAhead } from '../runtime/read-ahead.js';
+import type { ValidLine } from '../../job-files/import-lines.js';
+import { readAhead } from '../../runtime/read-ahead.js';
 import { DEDUPE_MS, isImportKeyHeld, RECEIPT_QUEUE } from './earlier-imports.js';
-import type { ValidLine } from './import-lines.js';
 
 /** With the largest headers and a last payload of the largest size, a batch stays within the limit of one enqueue. */
 const BATCH_JOBS_MAX = 250;
