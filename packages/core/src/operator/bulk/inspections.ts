@@ -18,7 +18,7 @@ import type { AffectedJobs } from './affected-jobs.js';
 import { filterOf, planRequest } from './bulk-plan.js';
 import { type Candidate, countEach, skippedAmong } from './skipped-jobs.js';
 
-export type Findings = RetryFindings & Pick<BulkPlanResponse['plan'], 'stale' | 'neverFailed' | 'halfDone'>;
+type Findings = RetryFindings & Pick<BulkPlanResponse['plan'], 'stale' | 'neverFailed' | 'halfDone'>;
 
 export interface Inspection {
   /** Whether the action may skip any of the jobs. Otherwise they are read only for the findings. */
