@@ -4,14 +4,13 @@ import type { ReactNode } from 'react';
 import type { JobsFilter } from '../../api/jobs.js';
 import { joinedGroups, retryGroupScanQuery, retryGroupsQuery } from '../../api/retry-groups.js';
 import { Skeleton } from '../../components/feedback/skeleton.js';
-import { Until } from '../../components/text/relative-time.js';
 import { QueryBoundary } from '../../errors/query-boundary.js';
 import { SEARCH_REFRESH_MS, useRefresh } from '../../live/refresh.js';
-import { useServerNow } from '../../live/server-now.js';
 import type { ErrorGroup, GroupKind } from '../error-groups/error-group.js';
 import { SampleJobs } from '../error-groups/error-group-details.js';
 import { ErrorGroupTable } from '../error-groups/error-group-table.js';
 import { Property } from '../job-detail/job-properties.js';
+import { DueTime } from './due-time.js';
 import { token } from './filter/filter-tokens.js';
 import styles from './jobs-page.module.css';
 import { jobsText } from './jobs-text.js';
@@ -74,7 +73,7 @@ function asErrorGroup(group: RetryGroup): Group {
 function retryKind(view: JobsView, filter: JobFilter): GroupKind<Group> {
   return {
     timeTitle: text.nextAttempt,
-    time: ({ nextAttemptAtMs }) => <NextAttempt atMs={nextAttemptAtMs} />,
+    time: ({ nextAttemptAtMs }) => <DueTime atMs={nextAttemptAtMs} />,
     properties: ({ example }) => (
       <Property label={text.example}>
         <SampleJobs ids={[example.id]} />
@@ -89,13 +88,4 @@ function retryKind(view: JobsView, filter: JobFilter): GroupKind<Group> {
       return `/jobs${formatJobsView(withFilter(view, { q, view: undefined, sort: undefined }))}`;
     },
   };
-}
-
-function NextAttempt({ atMs }: { readonly atMs: number }) {
-  return (
-    <>
-      {atMs > useServerNow() && `${jobsText.when.dueIn} `}
-      <Until atMs={atMs} due={jobsText.when.now} />
-    </>
-  );
 }

@@ -6,12 +6,13 @@ import { displayState, StateBadge } from '../../../components/data/state-badge.j
 import table from '../../../components/data/table.module.css';
 import { ProgressBar } from '../../../components/feedback/progress-bar.js';
 import { MiddleEllipsis } from '../../../components/text/middle-ellipsis.js';
-import { Age, Until } from '../../../components/text/relative-time.js';
+import { Age } from '../../../components/text/relative-time.js';
 import { TwoLineText } from '../../../components/text/two-line-text.js';
 import { formatBytes, formatCount } from '../../../format/number.js';
 import { formatDuration } from '../../../format/time.js';
 import { useServerNow } from '../../../live/server-now.js';
 import { parseFraction } from '../../job-detail/attempt-notes.js';
+import { DueTime } from '../due-time.js';
 import { groupJobsHref } from '../filter-hrefs.js';
 import { jobsText } from '../jobs-text.js';
 import type { JobColumn } from './job-columns.js';
@@ -96,7 +97,6 @@ function Elapsed({ row: { lease, updatedAtMs, progress, durationMs } }: { readon
 
 /** The most relevant time for the job's state: when it is due, how long it has waited, or when it last changed. */
 function When({ row }: { readonly row: Row }) {
-  const nowMs = useServerNow();
   if (row.state === 'leased') return when.now;
   if (row.state === 'ready') {
     return (
@@ -107,13 +107,7 @@ function When({ row }: { readonly row: Row }) {
   }
   // The `runAtMs` of a job that waits for a message or for other jobs is only a deadline.
   const isDue = row.state === 'scheduled' && !row.suspended && (waitOf(row)?.kind ?? 'sleep') === 'sleep';
-  if (!isDue) return <Ago atMs={row.updatedAtMs} />;
-  return (
-    <>
-      {row.runAtMs > nowMs && `${when.dueIn} `}
-      <Until atMs={row.runAtMs} due={when.now} />
-    </>
-  );
+  return isDue ? <DueTime atMs={row.runAtMs} /> : <Ago atMs={row.updatedAtMs} />;
 }
 
 function Ago({ atMs }: { readonly atMs: number }) {

@@ -143,6 +143,7 @@ it.each([
     { step, lastError: { class: 'E', message: 'The step "charge" failed.' } },
     /abcde-1The step "charge" failed/,
   ],
+  ['an overdue job', { state: 'scheduled', runAtMs: inDays(-3.5) }, /3 d ago$/],
   ['a sleeping job', { ...waiting({ kind: 'sleep' }), runAtMs: inDays(3.5) }, /Sleeps in “charge”.*1\/5in 3 d$/],
   [
     'a job that waits for a message',
