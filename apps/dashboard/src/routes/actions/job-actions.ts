@@ -2,7 +2,7 @@ import type { AdminRole, JobRow, JobState } from '@holdfast/contract';
 import type { JobActionKind } from '../../api/actions.js';
 
 /** The states in which each action is allowed. The server enforces this. See docs/reference/job-lifecycle.md. */
-const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
+export const ALLOWED_STATES: Readonly<Record<JobActionKind, readonly JobState[]>> = {
   redrive: ['dead'],
   runNow: ['scheduled'],
   reschedule: ['scheduled', 'ready'],

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type LostOutcome, lostOutcomeQuery } from '../../api/lost-actions.js';
 import { ApiProblem, lostAction, type SentAction } from '../../api/problem.js';
 import { newRequestId } from '../../api/request-id.js';
@@ -81,7 +81,8 @@ function hasArrived(outcome: LostOutcome | undefined): boolean {
 function useNoticeOnClose(lost: readonly SentAction[], error: Error | null) {
   const title = useDialogTitle();
   const form = useRef({ isOpen: true, unreported: lost, title });
-  useEffect(() => {
+  // A passive effect could run after the click that sends the next attempt, and restore what `send` has cleared.
+  useLayoutEffect(() => {
     if (error !== null) Object.assign(form.current, { unreported: lost, title });
   }, [lost, error, title]);
   useEffect(() => {

@@ -1,16 +1,9 @@
-import {
-  type BulkOperation,
-  type BulkPlanResponse,
-  JOB_STATES,
-  type JobFilter,
-  LIFECYCLE,
-  type SkipReason,
-  type Total,
-} from '@holdfast/contract';
+import type { BulkOperation, BulkPlanResponse, JobFilter, SkipReason, Total } from '@holdfast/contract';
 import { formatCount, formatNoun, formatTotal } from '../../format/number.js';
 import { formatAge, formatClock, formatDateTime, formatDayAndMinute, formatDuration } from '../../format/time.js';
 import { visibleName, visibleText } from '../../format/untrusted-text.js';
 import { actionLabels } from '../actions/action-text.js';
+import { ALLOWED_STATES } from '../actions/job-actions.js';
 import { staleLabels } from '../actions/stale-text.js';
 import { jobsText } from '../jobs/jobs-text.js';
 import { stateChoiceOf } from '../jobs/jobs-view.js';
@@ -139,8 +132,7 @@ function skipSummary(verb: string, skipped: Skipped): string | undefined {
 
 /** A job that is counted under a state that allows the action has entered that state after the plan. */
 function skippedText({ skipped, act }: BulkOperation): string | undefined {
-  const event = act.kind === 'drain' ? 'cancel' : act.kind;
-  const allowing = JOB_STATES.filter((state) => LIFECYCLE[state][event] !== 'refused');
+  const allowing = ALLOWED_STATES[act.kind === 'drain' ? 'cancel' : act.kind];
   const changed = allowing.reduce((sum, state) => sum + (skipped[state] ?? 0), skipped.changed ?? 0);
   return skipSummary('skipped', { ...skipped, ...Object.fromEntries(allowing.map((state) => [state, 0])), changed });
 }
