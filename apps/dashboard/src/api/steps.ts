@@ -29,7 +29,7 @@ export function queueStepsQuery(queue: string, refresh: RefreshOptions) {
   });
 }
 
-/** Read once for each dialog, because the job is no longer dead after the retry. */
+/** Read once for each dialog and after each conflict, because the job is no longer dead after the retry. */
 export function retryPreviewQuery(id: string, body: RetryFromBody) {
   return queryOptions({
     queryKey: ['retry-preview', id, body],

@@ -119,6 +119,8 @@ export interface RetryFromBody {
   readonly only?: boolean;
   /** Changes nothing. */
   readonly preview?: boolean;
+  /** The last of the job's `acts` that the sender has seen, or `null`. A preview ignores it. */
+  readonly expected?: { readonly atMs: number } | null | undefined;
   readonly reason?: string;
 }
 

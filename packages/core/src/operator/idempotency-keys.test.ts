@@ -168,3 +168,24 @@ describe('the keys of ticks', () => {
     expect(runs).toHaveLength(1);
   });
 });
+
+it('keeps the result of a step that completed after the sender of a retry last saw the job', async () => {
+  let [charges, isFixed] = [0, false];
+  const f = stepFixture(async ({ run }) => {
+    await run('reserve', () => 'reserved');
+    if (isFixed) await run('charge', () => ++charges);
+    fail();
+  });
+  const id = await f.start();
+  await f.advance(1000);
+  const { actions } = new Operator({ store: f.store, clock: f.clock, warn: expect.fail });
+  isFixed = true;
+  await actions.job.change(id, { kind: 'redrive' }, { ...BY, actor: 'olga' });
+  await f.advance(1000);
+  const conflict = await actions.job.retryFrom(id, { step: 'reserve', expected: null }, BY).catch((error) => error);
+  await f.advance(1000);
+  expect([conflict.code, charges]).toEqual(['CHANGED_MEANWHILE', 1]);
+  await actions.job.retryFrom(id, { step: 'reserve', expected: conflict.current }, BY);
+  await f.advance(1000);
+  expect(charges).toBe(2);
+});

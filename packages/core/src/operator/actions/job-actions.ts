@@ -91,7 +91,10 @@ export class JobActions {
 
   /** @throws OperatorError */
   async retryFrom(id: JobId, request: RetryFromBody, by: ActingPerson): ReturnType<typeof retryFromStep> {
-    return retryFromStep(this.#store, this.#activity, await this.#find(id), request, by);
+    const job = await this.#find(id);
+    // Another retry may have completed steps that the sender's preview did not list.
+    if (!request.preview) rejectUnseenActions(job.acts, request.expected, { ...by, act: 'redrive' });
+    return retryFromStep(this.#store, this.#activity, job, request, by);
   }
 
   /** @returns the id of the copy @throws OperatorError */

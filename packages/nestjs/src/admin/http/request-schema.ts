@@ -370,7 +370,7 @@ export const SEND_MESSAGE_BODY = CLONE_BODY.extend({
       'for this name reads a key.',
   ),
 });
-export const RETRY_FROM_BODY = JOB_ACTION_BODY.extend({
+export const RETRY_FROM_BODY = JOB_CHANGE_BODY.extend({
   step: text(NAME_LENGTH_MAX).describe(
     'The recorded step that runs again, together with all later ones. If a retry would replay the failure of a step, ' +
       '`GET jobs/{id}` names that step in `steps.blockedAt`.',

@@ -71,7 +71,7 @@ function Failure({ response, error }: AnswerProps & { readonly error: JobError }
       {steps?.blockedAt !== undefined && (
         <p className={classNames(styles.part, styles.withAction)}>
           <span>{statusText.blockedAt(visibleText(steps.blockedAt))}</span>
-          <RetryStepButton jobId={job.id} request={{ step: steps.blockedAt, only: true }} />
+          <RetryStepButton job={job} request={{ step: steps.blockedAt, only: true }} />
         </p>
       )}
       {sameError !== undefined && (

@@ -1,4 +1,4 @@
-import type { RetryFromBody } from '@holdfast/contract';
+import type { JobDetail, RetryFromBody } from '@holdfast/contract';
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { retryPreviewQuery, useRetryFrom } from '../../../api/steps.js';
@@ -13,20 +13,21 @@ import styles from '../../actions/action-form.module.css';
 import { actionText } from '../../actions/action-text.js';
 import { useOpenDialog } from '../../actions/dialog-host.js';
 import { FinalFailuresBanner } from '../../actions/final-failures-banner.js';
+import { useExpected } from '../../actions/use-expected.js';
 import { useSubmitAction } from '../../actions/use-submit-action.js';
 import { stepsText } from './steps-text.js';
 
 interface RetryFromDialogProps {
-  readonly jobId: string;
+  readonly job: Pick<JobDetail, 'id' | 'acts'>;
   readonly request: RetryFromBody;
   readonly onClose: () => void;
 }
 
 const text = stepsText.retryFrom;
 
-export function RetryStepButton({ jobId, request }: Omit<RetryFromDialogProps, 'onClose'>) {
+export function RetryStepButton({ job, request }: Omit<RetryFromDialogProps, 'onClose'>) {
   const openDialog = useOpenDialog();
-  const open = () => openDialog((close) => <RetryFromDialog jobId={jobId} request={request} onClose={close} />);
+  const open = () => openDialog((close) => <RetryFromDialog job={job} request={request} onClose={close} />);
   return (
     <ActionButton requiredRole="admin" size="small" onAction={open}>
       {request.only ? stepsText.retryOnly.button : text.button}
@@ -34,12 +35,14 @@ export function RetryStepButton({ jobId, request }: Omit<RetryFromDialogProps, '
   );
 }
 
-function RetryFromDialog({ jobId, request, onClose }: RetryFromDialogProps) {
+function RetryFromDialog({ job, request, onClose }: RetryFromDialogProps) {
   const [reason, setReason] = useState('');
-  const preview = useQuery(retryPreviewQuery(jobId, request));
+  const retry = useRetryFrom(job.id);
+  const expected = useExpected(job.acts.at(-1), retry.error);
+  const body = { ...request, expected: expected && { atMs: expected.atMs } };
+  const preview = useQuery(retryPreviewQuery(job.id, body));
   const { title, description } = request.only ? stepsText.retryOnly : text;
   const later = preview.data?.completedLater ?? [];
-  const retry = useRetryFrom(jobId);
   const send = useSubmitAction({
     send: retry.mutateAsync,
     onSuccess: () => showToast({ tone: 'done', text: text.done }),
@@ -52,7 +55,7 @@ function RetryFromDialog({ jobId, request, onClose }: RetryFromDialogProps) {
         busy={retry.isPending}
         confirm={text.confirm}
         disabledReason={preview.data === undefined ? stepsText.loading : undefined}
-        onSubmit={() => send({ ...request, ...(reason.trim() !== '' && { reason: reason.trim() }) })}
+        onSubmit={() => send({ ...body, ...(reason.trim() !== '' && { reason: reason.trim() }) })}
         onClose={onClose}
       >
         {preview.data && <p className={styles.description}>{description(preview.data.kept)}</p>}

@@ -39,9 +39,9 @@ export function StepDetails({ job, step }: Pick<JobResponse, 'job'> & { readonly
       <p className={styles.actions}>
         {state === 'waiting' && step.messages && <SendMessageButton jobId={job.id} step={step} size="small" />}
         {job.state === 'dead' && step.isFinal && (
-          <RetryStepButton jobId={job.id} request={{ step: step.name, only: true }} />
+          <RetryStepButton job={job} request={{ step: step.name, only: true }} />
         )}
-        {job.state === 'dead' && <RetryStepButton jobId={job.id} request={{ step: step.name }} />}
+        {job.state === 'dead' && <RetryStepButton job={job} request={{ step: step.name }} />}
         {step.flowId && <Link href={flowHref(step.flowId)}>{stepsText.viewFlow}</Link>}
       </p>
     </div>
