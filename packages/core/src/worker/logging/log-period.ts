@@ -2,19 +2,23 @@
 export type Cause = readonly [origin: string, kind: string, subject: string, message: string];
 
 /**
- * The lines that a period has in all, and for each origin, kind and subject. `reserved` of them are only for the first
- * line of a new origin, kind or subject, respectively, so that a cause with many forms cannot hide another.
+ * The most lines that a period has in all, for one origin and for one kind. A line can exceed `usual` only if its cause
+ * is new and little has been logged about something like it, so that a cause with many forms cannot hide another.
  */
-const ALLOWANCES = [
-  { lines: 30, reserved: 10 },
-  { lines: 21, reserved: 7 },
-  { lines: 15, reserved: 5 },
-  { lines: 10, reserved: 0 },
-] as const;
+const ALLOWANCES = {
+  all: { usual: 20, forNew: 30 },
+  origin: { usual: 12, forNewKind: 16, forNewSubject: 20 },
+  kind: { usual: 10, forNewSubject: 14 },
+} as const;
+/** Fewer lines than this count as little. */
+const FEW_LINES = 3;
 const MESSAGE = 3;
 const SUMMARIES_MAX = 5;
 /** Bounds each table. A full one drops its rarer half. */
 const TRACKED_MAX = 1000;
+
+/** The keys under which a line counts. */
+type Groups = Record<'all' | 'origin' | 'kind' | 'kindAndSubject' | 'subject', string>;
 
 interface Tally {
   count: number;
@@ -73,15 +77,13 @@ export class LogPeriod<Line> {
     for (const key of keys) if (this.#namedBefore.has(key) && this.#named.size < TRACKED_MAX) this.#named.add(key);
     const firstNew = keys.findIndex((key) => !this.#named.has(key));
     const isNew = firstNew >= 0 && !(firstNew === MESSAGE && this.#hasEndlessMessages(keys[1]!));
-    const parents = ['', ...keys.slice(0, MESSAGE)];
-    const fits = ALLOWANCES.every(
-      ({ lines, reserved }, level) => this.#linesOf(parents[level]!) < lines - (level === firstNew ? 0 : reserved),
-    );
-    if (!fits || !(isNew || isOccasional)) {
+    const [origin, kind, kindAndSubject] = keys;
+    const groups = { all: '', origin: origin!, kind: kind!, kindAndSubject: kindAndSubject!, subject: `\n${cause[2]}` };
+    if (!(isNew || isOccasional) || !this.#fits(groups, isNew)) {
       this.#omit(keys, line, firstNew < 0);
       return false;
     }
-    for (const key of parents) this.#lines.set(key, this.#linesOf(key) + 1);
+    for (const key of Object.values(groups)) this.#lines.set(key, this.#linesOf(key) + 1);
     this.#name(keys);
     return true;
   }
@@ -102,9 +104,20 @@ export class LogPeriod<Line> {
     return { summaries, others: summaries.reduce((left, { count }) => left - count, this.#omitted) };
   }
 
+  #fits(groups: Groups, isNew: boolean): boolean {
+    const { all, origin, kind } = ALLOWANCES;
+    const isRare = (group: keyof Groups): boolean => isNew && this.#linesOf(groups[group]) < FEW_LINES;
+    const ofOrigin = isRare('kind') ? origin.forNewKind : origin.usual;
+    return (
+      this.#linesOf(groups.all) < (isRare('origin') || isRare('subject') ? all.forNew : all.usual) &&
+      this.#linesOf(groups.origin) < (isRare('subject') ? origin.forNewSubject : ofOrigin) &&
+      this.#linesOf(groups.kind) < (isRare('kindAndSubject') ? kind.forNewSubject : kind.usual)
+    );
+  }
+
   /** Such messages contain an id. Only the summary then names one, so that a long outage has a line a period. */
   #hasEndlessMessages(kind: string): boolean {
-    return (this.#kindsBefore.get(kind)?.unnamed ?? 0) > ALLOWANCES[MESSAGE].lines;
+    return (this.#kindsBefore.get(kind)?.unnamed ?? 0) > ALLOWANCES.kind.usual;
   }
 
   #linesOf(key: string): number {

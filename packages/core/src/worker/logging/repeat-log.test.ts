@@ -106,6 +106,16 @@ it('names another subject and another kind during a flood', () => {
   expect(take().slice(10)).toEqual(['book: No response for order 300', 'send: The API key has been revoked']);
 });
 
+it('names several causes of another origin, and another subject of the same one, among bare words', () => {
+  const { occur, take } = setUp();
+  for (let job = 0; job < 100; job++) occur(FLOODS['bare words'](job));
+  take();
+  occur('The disk is full', 1, { place: 'save' });
+  occur('The file is locked', 1, { place: 'save' });
+  occur('The password has expired', 1, { subject: 'invoice' });
+  expect(take()).toHaveLength(3);
+});
+
 it.each(['quoted values', 'bare words'])('has a summary name a cause that recurs among %s', (flood) => {
   const { occur, take, endMinute } = setUp();
   for (let job = 1; job <= 3000; job++) occur(FLOODS[flood](job % 300 === 0 ? 0 : job));

@@ -112,7 +112,7 @@ export class RepeatLog {
       const line = `${more(count, latest.noun)} of this kind ${since}. ${which}: ${example}`;
       log(logger, latest.level, unnamed === undefined ? [line] : [line, stack]);
     }
-    if (others > 0) logger.warn(`Omitted ${more(others, 'line')} about ${name} ${since}, with rarer causes.`);
+    if (others > 0) logger.warn(`Omitted ${more(others, 'line')} about ${name} ${since}, with other causes.`);
   }
 }
 
