@@ -83,7 +83,7 @@ it.for(SETUPS)('records only the jobs that each action has changed on $kind', as
     const { id, jobsRecorded, diedAgain } = await operate(act, { ids: [...skipped, ...ids] });
     expect([jobsRecorded, diedAgain, await list(`operation:${id}`)]).toEqual([true, undefined, ids.toReversed()]);
   }
-  await expect(list('operation:unknown')).rejects.toThrow('No jobs are recorded for the operation');
+  await expect(list('operation:unknown')).rejects.toThrow('are not recorded');
 });
 
 it('keeps the jobs of an operation through a move, where the CLI finds them too', async (context) => {

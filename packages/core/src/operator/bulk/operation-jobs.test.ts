@@ -68,6 +68,14 @@ it('offers no jobs and no count if a full disk has kept it from recording some',
   expect([done, jobsRecorded, diedAgain]).toEqual([2, undefined, undefined]);
 });
 
+it('lists none of the jobs of an operation that an earlier release has continued', async () => {
+  const { operator, start, ended, list } = await setUp(2);
+  const { id: operation } = await ended(await start('cancel'));
+  const { record } = await operator.bulkOperations.find(operation);
+  await operator.bulkOperations.save({ ...record, done: record.done + 1 });
+  await expect(list({ operation })).rejects.toThrow('not all of them');
+});
+
 it('keeps the jobs of an operation for as long as the operation', async () => {
   const { clock, store, operator, ids, start, ended, list } = await setUp(2);
   const { id: operation } = await ended(await start('cancel'));
@@ -95,7 +103,7 @@ it('fails an operation on the jobs of one that has expired since the plan', asyn
   const { id } = await operator.actions.bulk.start(plan, BY, { undoWindowMs: 0 });
   await expect
     .poll(() => operator.bulkOperations.get(id))
-    .toMatchObject({ status: 'failed', problem: expect.stringContaining('No jobs are recorded') });
+    .toMatchObject({ status: 'failed', problem: expect.stringContaining('are not recorded') });
 });
 
 it('lists jobs newest first across pages, in whatever order they were changed', async () => {

@@ -34,6 +34,15 @@ export function namespaceOf(target: BulkTarget): string {
   return isExtended ? NAMESPACES.extended : NAMESPACES.plain;
 }
 
+/** Whether an operation has changed jobs without recording them, as 0.5.0 does, or any release on a full disk. */
+export async function hasUnrecordedJobs(store: JobStore, id: string): Promise<boolean> {
+  for (const namespace of Object.values(NAMESPACES)) {
+    const record = await new EntryOperationStorage(store, namespace).records.get(id);
+    if (record !== undefined) return (record.recorded ?? 0) < record.done;
+  }
+  return false;
+}
+
 /** Keeps the progress and the requested state of operations. Writing one never overwrites the other. */
 export interface OperationStorage {
   readonly records: Records<OperationRecord>;

@@ -15,6 +15,7 @@ import {
   readOperationJobs,
   versionOfOperationJobs,
 } from '../bulk/operation-jobs.js';
+import { hasUnrecordedJobs } from '../bulk/operation-storage.js';
 import { OperatorError } from '../operator-error.js';
 import { countListed } from '../redaction/redacted-search.js';
 import { narrowedPage, searchPage } from './narrowed-page.js';
@@ -56,7 +57,7 @@ function recordedJobsReader(store: JobStore): (operation: string) => Promise<Rec
   let latest: WeakRef<RecordedJobs> | undefined;
   return async (operation) => {
     const version = await versionOfOperationJobs(store, operation);
-    if (version === undefined) throw noRecordedJobs(operation);
+    if (version === undefined || (await hasUnrecordedJobs(store, operation))) throw noRecordedJobs(operation);
     const known = latest?.deref();
     if (known?.version === version) return known;
     const jobs: OperationJobs = new Map();
@@ -113,7 +114,7 @@ async function rowsOfOperation(store: JobStore, jobs: OperationJobs, rows: reado
 }
 
 function noRecordedJobs(operation: string): OperatorError {
-  const problem = `No jobs are recorded for the operation ${JSON.stringify(operation)}.`;
-  const advice = 'It may have expired, or changed none. Use a link on the Activity page.';
+  const problem = `The jobs of the operation ${JSON.stringify(operation)} are not recorded, or not all of them.`;
+  const advice = 'The Activity page has a link for each operation whose jobs can be listed.';
   return new OperatorError('FILTER_INVALID', `${problem} ${advice}`, 'operation');
 }
