@@ -103,6 +103,7 @@ it.for(SETUPS)('overwrites no change that the operator has not seen, on $kind', 
 
   const { untilMs } = await olga('alerts/silence', { key: '*', durationMs: 3_600_000, expected: null });
   const shorten = { key: '*', durationMs: 60_000 };
+  expect(await olga('alerts/silence', { ...shorten, expected: null })).toMatchObject({ status: 409 });
   expect(await ada('alerts/silence', { ...shorten, expected: null })).toMatchObject({
     status: 409,
     current: { untilMs },

@@ -197,8 +197,21 @@ describe('a silenced early warning', STORY_OPTIONS, () => {
     }, HOUR);
     await app.add(20, 'charge', retryEvery(HOUR));
     await app.clock.advance(7 * MINUTE);
-    expect(app.delivered.filter(isCritical)).toMatchObject([{ jobName: 'charge' }]);
+    const paged = app.delivered.filter(isCritical).map(({ jobName }) => jobName);
+    expect(paged.sort()).toEqual(['charge', 'send']);
     expect(app.delivered).toContainEqual(expect.objectContaining({ kind: 'newError', jobName: 'send' }));
+  });
+
+  it('covers an outage for as long as its jobs are retried, and pages when they begin to die', async () => {
+    const app = await silenced((app) => {
+      app.work(app.call);
+      return app.add(20, 'send', retryEvery(HOUR));
+    }, HOUR);
+    await app.clock.advance(10 * MINUTE);
+    expect(app.delivered.filter(isCritical)).toEqual([]);
+    await app.add(20, 'send', { maxAttempts: 1 });
+    await app.clock.advance(3 * MINUTE);
+    expect(app.delivered.filter(isCritical)).toMatchObject([{ jobName: 'send' }]);
   });
 });
 

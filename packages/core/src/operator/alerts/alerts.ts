@@ -114,13 +114,9 @@ export class Alerts {
     }
     const run = () =>
       this.#storage.update(({ state, nowMs }) => {
-        rejectUnseenSilence(
-          state.silences.find((other) => other.key === key),
-          expected,
-          by,
-          nowMs,
-        );
         const silence = { key, untilMs: nowMs + durationMs, actor: by.actor, problem: alert && problemOf(alert) };
+        const current = state.silences.find((other) => other.key === key);
+        rejectUnseenSilence(current, expected, silence, nowMs);
         const others = state.silences.filter((other) => !(alert ? silencesProblem(other, alert) : other.key === key));
         state.silences = [...others, silence].filter(({ untilMs }) => untilMs > nowMs);
         if (state.silences.length <= ALERTS_MAX) return silence.untilMs;

@@ -23,6 +23,8 @@ export function problemOf(alert: Silenceable): string {
 
 /** Whether an operator has silenced this problem in particular. */
 export function silencesProblem({ key, problem }: StoredSilence, alert: Silenceable): boolean {
+  // Whoever silenced an early warning was told that its jobs may still succeed.
+  if (key.endsWith(EARLY_SUFFIX) && alert.evidence?.losesJobs) return false;
   return problem === problemOf(alert) || key.replace(EARLY_SUFFIX, '') === alert.key.replace(EARLY_SUFFIX, '');
 }
 

@@ -92,16 +92,21 @@ export function rejectUnseenActions(
   throw new ChangedMeanwhileError(`Meanwhile, ${[...new Set(changes)].join(', and ')}.`, { atMs: acts.at(-1)!.atMs });
 }
 
-/** @throws ChangedMeanwhileError */
+/**
+ * @param repeat The sender of the request, and the end of its silence.
+ * @throws ChangedMeanwhileError
+ */
 export function rejectUnseenSilence(
   current: AlertSilence | undefined,
   expected: SilenceAlertBody['expected'],
-  by: ActionOrigin,
+  repeat: Pick<AlertSilence, 'actor' | 'untilMs'>,
   nowMs: number,
 ): void {
   if (expected === undefined || current === undefined) return;
   const { actor, untilMs } = current;
-  if (untilMs <= nowMs || untilMs === expected?.untilMs || actor === by.actor) return;
+  // Colleagues may share a login, but a repeat never shortens the silence.
+  const isRepeat = actor === repeat.actor && untilMs <= repeat.untilMs;
+  if (untilMs <= nowMs || untilMs === expected?.untilMs || isRepeat) return;
   const change = `Meanwhile, ${JSON.stringify(actor)} has set a silence that ends in ${formatDuration(untilMs - nowMs)}.`;
   throw new ChangedMeanwhileError(change, { untilMs });
 }
