@@ -13,6 +13,7 @@ import { whyFacts, whyNotRunning } from './why-not-running.js';
 const LEASES_SHOWN_MAX = 1000;
 const IDLE_QUEUES_MAX = 10;
 const IDLE_QUEUES_SHARED_MS = 2000;
+const IDLE_QUEUES_SHARED_MS_MAX = 8000;
 /** While one of these holds a job, it does not matter whether a worker could run it. */
 const DECISIVE: readonly WhyReason['kind'][] = ['storeDown', 'queuePaused', 'groupPaused', 'behindInGroup'];
 /** These only describe a job's place in its queue. */
@@ -32,7 +33,7 @@ export class LeaseReader {
 
   constructor(parts: LeaseReaderParts) {
     this.#parts = parts;
-    this.#idleness = new SharedQueries(parts.clock, IDLE_QUEUES_SHARED_MS);
+    this.#idleness = new SharedQueries(parts.clock, IDLE_QUEUES_SHARED_MS, IDLE_QUEUES_SHARED_MS_MAX);
   }
 
   async show(range: IncidentQuery = {}): Promise<Omit<LeasesResponse, 'serverTimeMs'>> {
@@ -47,7 +48,7 @@ export class LeaseReader {
     const idleness =
       total > 0 || shown.totals.counts.ready === 0
         ? { idleQueues: [], omittedIdleQueues: 0 }
-        : await this.#idleness.get(String(queues.generation), () => this.#explainIdleness(shown.queues));
+        : await this.#idleness.get(String(queues.generation), () => this.#explainIdleness());
     return { leases, total, ...lost, ...idleness };
   }
 
@@ -64,8 +65,10 @@ export class LeaseReader {
     };
   }
 
-  async #explainIdleness(queues: readonly QueueSummary[]): Promise<Idleness> {
-    const waiting = queues
+  async #explainIdleness(): Promise<Idleness> {
+    // The result is reused, so it must not be based on a snapshot from before the last job stopped running.
+    const { shown } = await this.#parts.queues.fresh();
+    const waiting = shown.queues
       .filter(({ counts }) => counts.ready > 0)
       .sort((one, other) => Number(!other.paused) - Number(!one.paused) || other.counts.ready - one.counts.ready);
     const listed = waiting.slice(0, IDLE_QUEUES_MAX);
