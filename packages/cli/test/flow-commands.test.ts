@@ -52,7 +52,7 @@ it('shows the cause of a dead flow first, and retries the flow', async () => {
     out: expect.stringMatching(/^resize .* dead .* UnrecoverableError: Not an image$/m),
     err: 'Showing 1 of 3 jobs. Use --limit to see more.\n',
   });
-  expect((await run('retry', jobs.notify)).out).toContain('died because a dependency did');
+  expect((await run('retry', jobs.notify)).out).toContain('because it died with a job that it depends on');
   expect((await run('retry-flow', id, '--reset-failed-step')).out).toBe('Retried 1 job.\n');
   await until('completed');
   expect(runs).toEqual(['fetch', 'resize', 'resize', 'notify']);

@@ -346,7 +346,7 @@ describe.for(process.env.HOLDFAST_TEST_FULL ? STORE_KINDS : ['log'])('on the %s 
 
 test('an import warns of overtaking and of near misses within its file', async (context) => {
   const job = { queue: 'mail', name: 'send', payload: 1, group: 'g' };
-  const file = fileOf({ ...job, hasSteps: true }, job, { ...job, queue: ' mail ' });
+  const file = fileOf({ ...job, hasSteps: true }, job, { ...job, queue: 'Mail' });
   const { warnings } = await actionsOn(await openStore(context)).enqueue.import(file, { preview: true }, ADMIN);
   expect(warnings).toEqual([
     expect.stringContaining('Line 2 overtakes'),
